@@ -20,11 +20,12 @@ export async function* readEvents(context: ClientContext, options: EventsOptions
 
 export function readNotifications(
   context: ClientContext,
-  options: NotificationsOptions & { readonly includeModeration?: boolean } = {},
+  options: NotificationsOptions & { readonly includeModeration?: boolean; readonly groupThreads?: boolean } = {},
 ): AsyncGenerator<FeedNotification, void> {
   const url = new URL('events/notifications', context.url);
   if (options.includeChannels) url.searchParams.set('includeChannels', 'true');
   if (options.includeModeration) url.searchParams.set('includeModeration', 'true');
+  if (options.groupThreads) url.searchParams.set('groupThreads', 'true');
   return readFeed(context, url, 'notifications', options);
 }
 

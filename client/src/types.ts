@@ -168,6 +168,10 @@ export interface ServerClient extends Client {
   events<Type extends FeedEventType = FeedEvent['type']>(
     options?: EventsOptions<Type>,
   ): AsyncIterableIterator<Extract<FeedEvent<FeedEventType>, { readonly type: Type }>>;
+  /** With `groupThreads`, also reads the kind `THREAD`, which takes the place of `REPLY` and `CONVERSATION` in channels. */
+  notifications<OtherKind extends string = never>(
+    options: NotificationsOptions & { readonly groupThreads: boolean; readonly includeModeration?: boolean },
+  ): AsyncIterableIterator<FeedNotification<ChannelNotificationKind | ModerationNotificationKind | 'THREAD' | OtherKind>>;
   /** With `includeModeration`, also reads the kinds `POST_RESTORED`, `OWNERSHIP_TRANSFERRED` and `JOINED_BY_LINK`. */
   notifications<OtherKind extends string = never>(
     options: NotificationsOptions & { readonly includeModeration: boolean },

@@ -56,6 +56,7 @@ export { reactionsFeature } from './content/reactions/feature.ts';
 export { recordsFeature } from './content/records/feature.ts';
 export { redraftsFeature } from './content/redrafts/feature.ts';
 export { scheduledPostsFeature } from './content/scheduled-posts/feature.ts';
+export { threadFollowsFeature } from './content/thread-follows/feature.ts';
 export { threadLocksFeature } from './content/thread-locks/feature.ts';
 export { threadsFeature } from './content/threads/feature.ts';
 

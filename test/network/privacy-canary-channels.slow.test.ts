@@ -18,11 +18,11 @@ import { fieldsOf, forgetRoutes, pathsOf, walk, type Values } from './canary-wal
 
 /**
  * `outsider` follows Ada, has asked to join, and is mentioned in one post and quoted in another. `expelled` wrote `canaryown` as a member,
- * and was told `canaryreason` about another post.
+ * follows two threads, and was told `canaryreason` about another post.
  * `staff` is an operator, and may therefore see the name of an unlisted channel.
  */
 const allowedCanaries: Readonly<Record<string, readonly string[]>> = {
-  member: ['canaryearly', 'canaryown', 'canaryplain', 'canarypoll', 'canaryreply', 'canarytitle', 'canaryunlisted'],
+  member: ['canaryearly', 'canaryown', 'canaryplain', 'canarypoll', 'canaryreply', 'canarythread', 'canarytitle', 'canaryunlisted'],
   outsider: [],
   expelled: ['canaryown', 'canaryreason'],
   staff: ['canarytitle'],
@@ -76,6 +76,8 @@ beforeAll(async () => {
   const removed = await expelled.post('Off topic', { channel: channelIds[0] });
   await ada.ask(`mutation { removeChannelPost(input: { id: "${removed.id}" }, reason: "canaryreason") { __typename } }`);
   for (const reaction of ['like', 'bookmark']) await act(expelled, reaction, `id: "${early.id}"`);
+  for (const follower of [expelled, readerOf('member')])
+    for (const { id } of [own, early]) await act(follower, 'followThread', `id: "${id}"`);
   await act(fellow, 'like', `id: "${own.id}"`);
   await system.caughtUp();
 });
@@ -109,7 +111,7 @@ async function setUpFeeds(user: UserClient): Promise<void> {
 
 async function subscribeDevice(user: UserClient): Promise<void> {
   const device = pushService.newDevice((await user.ask('{ webPushKey }')).webPushKey);
-  const input = { ...device.subscription, mentions: true, answers: true, channels: true };
+  const input = { ...device.subscription, mentions: true, answers: true, channels: true, threads: true };
   await user.ask('mutation ($input: WebPushInput!) { subscribeWebPush(input: $input) { __typename } }', { input });
   devices.set(user.handle, device);
 }
@@ -128,6 +130,7 @@ async function writeSecrets(): Promise<void> {
   const poll = { options: ['canarypoll', 'no'], seconds: 3_600 };
   const question = await postSecret(ada, 'canarypoll', { channel, poll, visibility: 'PUBLIC' });
   await postSecret(fellow, 'canaryreply', { inReplyTo: own.id, visibility: 'PUBLIC' }, '@expelled');
+  await postSecret(fellow, 'canarythread', { inReplyTo: early.id });
   await postSecret(ada, 'canaryunlisted', { channel: unlisted }, '@outsider @staff');
   await act(fellow, 'vote', `id: "${question.id}", choices: [0]`);
   await act(ada, 'pinChannelPost', `id: "${plain.id}"`);
@@ -156,6 +159,8 @@ function valuesFor({ handle }: UserClient): Values {
     others: ['moth', ids.at(-1)!, numbers.at(-1)!],
     includeChannels: [true],
     includeModeration: [true],
+    groupThreads: [true],
+    includeReplies: [true],
     'rolesOf.users': ['fellow'],
     'node.id': [...ids.slice(1, 4), ...channelIds],
     // Each combination costs about 70 requests, and `moderation` refuses everyone but staff before it reads them.
@@ -261,7 +266,7 @@ test('no Web Push notification or email carries a secret to an outsider', async 
     await eventually(() => JSON.stringify(received).includes('ending moth'), 'the device has the last post', 60_000);
     expect.soft(leaksTo(reader, [['Web Push', JSON.stringify(received)]])).toEqual([]);
   }
-  expect(secretsIn(JSON.stringify(devices.get('member')!.received))).toContain('canaryplain');
+  expect(secretsIn(JSON.stringify(devices.get('member')!.received))).toEqual(expect.arrayContaining(['canaryplain', 'canarythread']));
 
   await sendDigests(system, smtp);
   const mailsTo = ({ handle }: UserClient) =>
@@ -274,7 +279,7 @@ test('no Web Push notification or email carries a secret to an outsider', async 
     expect(text).toContain('ending moth');
     expect.soft(leaksTo(reader, [['email', text]])).toEqual([]);
   }
-  expect(secretsIn(mailsTo(readerOf('member')))).toEqual(expect.arrayContaining(['canaryplain', 'canarypoll']));
+  expect(secretsIn(mailsTo(readerOf('member')))).toEqual(expect.arrayContaining(['canaryplain', 'canarypoll', 'canarythread']));
 });
 
 test.for(Object.keys(allowedCanaries))('queries, routes, exports and log lines leak nothing to %s', async (name) => {
@@ -288,9 +293,15 @@ test.for(Object.keys(allowedCanaries))('queries, routes, exports and log lines l
   expect(secretsIn(logLines.join())).toEqual([]);
 });
 
-test('search, hashtag timelines and unread marks show a member the secrets that the crawl looks for', async () => {
+test('search, hashtag timelines, unread marks and followed threads show a member the secrets that the crawl looks for', async () => {
   const requests = requestsOf(readerOf('member'));
-  for (const field of [/^search\(.*includeChannels/, /^search\(.*channel:/, /^hashtagTimeline\(.*includeChannels/, /viewerActivity/]) {
+  for (const field of [
+    /^search\(.*includeChannels/,
+    /^search\(.*channel:/,
+    /^hashtagTimeline\(.*includeChannels/,
+    /viewerActivity/,
+    /^notifications\(.*groupThreads/,
+  ]) {
     const responses = await walk(
       system.urls[0],
       readerOf('member').token,

@@ -11,7 +11,7 @@ interface Accepted {
 
 export const eventParameters: Accepted = { names: ['after', 'types', 'user', 'limit', 'wait'], limitMax: limits.feedPageSizeMax };
 export const notificationParameters: Accepted = {
-  names: ['after', 'limit', 'wait', 'includeChannels', 'includeModeration'],
+  names: ['after', 'limit', 'wait', 'includeChannels', 'includeModeration', 'groupThreads'],
   limitMax: limits.notificationFeedPageSizeMax,
 };
 
@@ -24,17 +24,19 @@ export function parseParameters(
   readonly waitMs: number;
   readonly includeChannels: boolean;
   readonly includeModeration: boolean;
+  readonly groupThreads: boolean;
 } {
   for (const [name, value] of Object.entries(query)) {
     if (!names.includes(name)) throw badUserInput(`Unknown parameter "${name.slice(0, 50)}". The parameters are ${names.join(', ')}.`);
     if (Array.isArray(value))
       throw badUserInput(`Specify "${name}" only once.${name === 'types' ? ' Separate the types with commas.' : ''}`);
   }
-  const { after, types, user, limit, wait, includeChannels, includeModeration } = query as Readonly<Record<string, string>>;
+  const { after, types, user, limit, wait, includeChannels, includeModeration, groupThreads } = query as Readonly<Record<string, string>>;
   return {
     after,
     includeChannels: parseFlag('includeChannels', includeChannels),
     includeModeration: parseFlag('includeModeration', includeModeration),
+    groupThreads: parseFlag('groupThreads', groupThreads),
     types: types?.split(',').map((type) => type.trim()),
     user,
     limit: limit === undefined ? limits.feedPageSizeDefault : parseCount('limit', limit, 'events', 1, limitMax),

@@ -46,8 +46,12 @@ export const contentLimits = {
   channelDeletionNoticeMs: 30 * 86_400_000,
   /** Unread posts that are counted in each channel. The schema also states it. */
   channelUnreadMax: 20,
-  /** A channel's newest posts that are searched for unread ones and for the latest one that the viewer can see. */
+  /** A channel's newest posts, and its threads with the newest replies, that are searched for unread ones and for the latest post. */
   channelPostsExaminedMax: 100,
+  /** A thread's newest replies that are searched for unread ones. The schema also states it. */
+  threadRepliesExaminedMax: 200,
+  /** Followers of a thread for each of whom a reply updates a row. With more, each follower's notifications look the thread up instead. */
+  threadFanOutMax: 50,
   /** Managers of a channel. */
   channelManagersMax: 100,
   /** Invitations to a channel that have not been accepted or declined. */
@@ -183,6 +187,8 @@ export const contentLimits = {
   digestDelayMs: 3_600_000,
   /** Mentions, conversations and posts in channels that one such email lists, of each kind. It links to the site for the rest. */
   digestItemsMax: 10,
+  /** Unread replies of one thread in a channel that one such email lists. */
+  digestRepliesPerThreadMax: 3,
   /** Channels with new posts that are searched for one such email. */
   digestChannelsMax: 100,
   /** Lifetime of an emailed password reset link. The text of the email also states it. */

@@ -81,6 +81,14 @@ export const emailDigestsTexts = {
     ja: '{name}さんがチャンネル「{channel}」に投稿しました',
     ar: 'منشور جديد من {name} في قناة «{channel}»',
   },
+  'digest.channelReply': {
+    en: '{name} replied in the channel “{channel}”',
+    de: '{name} hat im Kanal „{channel}“ geantwortet',
+    es: '{name} ha respondido en el canal «{channel}»',
+    fr: '{name} a répondu dans le canal « {channel} »',
+    ja: '{name}さんがチャンネル「{channel}」で返信しました',
+    ar: 'رد جديد من {name} في قناة «{channel}»',
+  },
   'digest.warning': {
     en: 'The post has a content warning: {warning}',
     de: 'Der Beitrag hat eine Inhaltswarnung: {warning}',

@@ -75,5 +75,5 @@ export function isLimited(user: UserSql): string {
 }
 
 /** Unlike `isInactive`, this is false for a suspended account. */
-export const isDeleted = (user: string): string =>
-  `exists (select from ${live}.absences where absences.user_id = ${user} and state <> 'suspended')`;
+export const isDeleted = (user: string, schema: string = live): string =>
+  `exists (select from ${schema}.absences where absences.user_id = ${user} and state <> 'suspended')`;

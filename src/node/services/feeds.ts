@@ -1,6 +1,7 @@
 import { noSiblings } from '../../gateway/siblings.ts';
 import { eventsAffecting } from '../../network/events.ts';
 import { PostStateWatchers } from '../../network/feeds/post-states/watchers.ts';
+import { markReadByReaction } from '../../network/feeds/channel-activity/mark-read.ts';
 import { ChannelWatchers } from '../../network/feeds/channel-activity/watchers.ts';
 import { createReadMarkers } from '../../network/feeds/notifications/read-markers.ts';
 import { ReadWatchers } from '../../network/feeds/notifications/read-watchers.ts';
@@ -51,6 +52,7 @@ export function startFeeds(wiring: Wiring, earlier: Earlier): FeedsServices {
     ...timelines,
     readMarkers,
     readWatchers,
+    markReadByReaction,
     channelWatchers,
     postStateWatchers,
     webPush,

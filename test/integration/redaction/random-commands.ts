@@ -266,6 +266,8 @@ export const generators: Partial<Record<Command['type'], Generator>> = {
   UnhideAnswer: ({ own }) => own('AnswerHidden'),
   LeaveThread: anyPost,
   RejoinThread: ({ own }) => own('ThreadLeft'),
+  FollowThread: (tools) => ({ threadId: anyPost(tools)?.['postId'] }),
+  UnfollowThread: (tools) => ({ threadId: anyPost(tools)?.['postId'] }),
   CreateRecord: ({ id, otherId, marker, pick, own, any }) => ({
     recordId: id(),
     collection: 'kudos',

@@ -8,6 +8,7 @@ import { growNotificationKinds } from './notification-kinds.ts';
 import type { Site } from './site.ts';
 import { growChannelCases } from './channel-cases.ts';
 import { createFloodedChannel, floodChannel } from './removals.ts';
+import { createFollowedThreads, growFollowedThreads } from './thread-follows.ts';
 
 /** Only this share of the fans joins the list, which is limited to 500 members, and takes the steps that are costly. */
 export const smallShare = 0.4;
@@ -81,6 +82,7 @@ export async function createOwners(site: Site): Promise<void> {
   ids['mastodon.veteran'] = (await site.get('reader', `/api/v1/accounts/lookup?acct=${veteran}`)).body.id;
   await createChannels(site);
   await createChannelMembers(site);
+  await createFollowedThreads(site);
   await createArchive(site);
   await createFloodedChannel(site);
 }
@@ -150,6 +152,7 @@ export async function growCollections(site: Site, size: number): Promise<void> {
   );
   await step((fan) => send('reader', { type: 'LikePost', ...byStar(posts.get(fan)) }));
   await step((fan) => send('reader', { type: 'BookmarkPost', ...byStar(posts.get(fan)) }));
+  await growFollowedThreads(site, step);
   await growChannels(site, step);
   await growArchive(site, step);
   await floodChannel(site, step);

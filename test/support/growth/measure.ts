@@ -9,6 +9,7 @@ import type { Probe } from './probe.ts';
 import { routeProbes } from './route-probes.ts';
 import { Site } from './site.ts';
 import { removalProbes } from './removals.ts';
+import { threadFollowProbes } from './thread-follows.ts';
 
 /** Badges stop counting at 100, so even the small collections must be larger than that. */
 export const sizes = { small: 120, large: 1_200 } as const;
@@ -19,6 +20,7 @@ export const probes: readonly Probe[] = [
   ...channelActivityProbes,
   ...channelSearchProbes,
   ...removalProbes,
+  ...threadFollowProbes,
   ...routeProbes,
   ...mutationProbes,
 ];

@@ -65,10 +65,16 @@ async function expectedUnread({ session, model }: CompareContext, channel: Model
     text: 'select place from starling.channel_read_marks where (user_id, channel_id) = ($1, $2)',
     values: [viewer.id, channel.id],
   });
+  const threadMarkers = await session.query<{ id: string; place: string; singles: string[] }>({
+    text: 'select thread_id as id, place, singles::text[] from starling.thread_read_marks where (user_id, channel_id) = ($1, $2)',
+    values: [viewer.id, channel.id],
+  });
+  const isRead = ({ id, place }: ModelPost) =>
+    threadMarkers.some((mark) => mark.id === id && (BigInt(place) <= BigInt(mark.place) || mark.singles.includes(place)));
   const bounds = [membership.place, membership.acceptedAt ?? '0', marker?.place ?? '0'].map(BigInt);
   const unread = shownOnPage(model, channel, viewer)
     .filter(({ inReplyTo, author, mentioned }) => inReplyTo === null && author !== viewer.id && showsUsers([author, ...mentioned], viewer))
-    .filter(({ place }) => bounds.every((bound) => BigInt(place) > bound));
+    .filter((post) => bounds.every((bound) => BigInt(post.place) > bound) && !isRead(post));
   return idsOf(unread.slice(0, limits.channelUnreadMax));
 }
 

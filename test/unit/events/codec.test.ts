@@ -367,6 +367,14 @@ const version1: Record<
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["ThreadRejoined",1,"019a8c5e-7b1a-7c3d-8e4f-0123456789ab"]]]`,
     recordedOf({ type: 'ThreadRejoined', postId }),
   ],
+  ThreadFollowed: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["ThreadFollowed",1,"019a8c5e-7b1a-7c3d-8e4f-0123456789ab"]]]`,
+    recordedOf({ type: 'ThreadFollowed', threadId: postId }),
+  ],
+  ThreadUnfollowed: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["ThreadUnfollowed",1,"019a8c5e-7b1a-7c3d-8e4f-0123456789ab"]]]`,
+    recordedOf({ type: 'ThreadUnfollowed', threadId: postId }),
+  ],
   DomainBlocked: [
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["DomainBlocked",1,"spam.example"]]]`,
     recordedOf({ type: 'DomainBlocked', domain: 'spam.example' }),
@@ -1218,6 +1226,8 @@ describe('the codec', () => {
       AnswerUnhidden: [],
       ThreadLeft: [],
       ThreadRejoined: [],
+      ThreadFollowed: [],
+      ThreadUnfollowed: [],
       ThreadLocked: [],
       ThreadUnlocked: [],
       PostEdited: ['text', 'details', 'formerHandles'],

@@ -32,6 +32,7 @@ export async function voteInPoll(context: Context, input: VoteInput, options: { 
   const outcome = await sendCommand(context, { type: 'Vote', postId: post.id, choices, isLate, ...options }, input.commandId);
   const result = toResult(outcome, 'id', { postId: post.id });
   if (!result.ok) return result;
+  await context.services.markReadByReaction(context, post);
   // The vote counts only if it precedes the end of the poll in the log, which the voter's actor cannot know.
   await waitForAtLeast(context, ['network'], result.position);
   const wasCounted = (await loadTally(context, post.id))?.own;

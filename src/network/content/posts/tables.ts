@@ -64,6 +64,8 @@ export const posts = readModelTable({
     // 0 for an imported post that was edited only before the import.
     edit_count: 'int',
     reply_count: 'count',
+    // The replies at every depth, if the post starts a thread.
+    thread_reply_count: 'count',
     repost_count: 'count',
     like_count: 'count',
     quote_count: 'count',

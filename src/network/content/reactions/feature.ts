@@ -1,4 +1,5 @@
 import type { Feature } from '../../model/feature.ts';
+import type { PostRow } from '../../model/rows/post-row.ts';
 import { reactionCommands } from './commands.ts';
 import { reactionEvents } from './events.ts';
 import { reactionPublicEvents } from './public-events.ts';
@@ -16,5 +17,12 @@ export const reactionsFeature: Feature<'reactions'> = {
 declare module '../../model/feature.ts' {
   interface FeatureTypes {
     reactions: { events: typeof reactionEvents; commands: [typeof reactionCommands] };
+  }
+}
+
+declare module '../../model/context.ts' {
+  interface NetworkServices {
+    /** Call it after the viewer has reacted or replied to a post. It never throws, because that action has already succeeded. */
+    readonly markReadByReaction: (context: Context, post: Pick<PostRow, 'id' | 'channel'>) => Promise<void>;
   }
 }

@@ -92,15 +92,10 @@ async function react(context: Context, type: ReactionType, { id, commandId }: Po
   if (refusal) return refusal;
   if (interaction && (await listForbiddenInteractions(context, post)).includes(interaction))
     return fail(`${interaction}-not-allowed`, 'id');
-  return toResult(
-    await sendCommand(
-      context,
-      { type, postId: post.id, authorId: post.author.id, ...(type === 'LikePost' && channelOfReaction(context, post)) },
-      commandId,
-    ),
-    'id',
-    { postId: post.id },
-  );
+  const command = { type, postId: post.id, authorId: post.author.id, ...(type === 'LikePost' && channelOfReaction(context, post)) };
+  const reply = await sendCommand(context, command, commandId);
+  if (reply.accepted && post.channel) await context.services.markReadByReaction(context, post);
+  return toResult(reply, 'id', { postId: post.id });
 }
 
 async function listReactedPosts(

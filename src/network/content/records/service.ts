@@ -51,7 +51,9 @@ export async function createRecord(context: Context, input: CreateRecordInput): 
     ...(recipient && { notify: recipient }),
     ...(isPostUnavailable && { isPostUnavailable }),
   };
-  return toResult(await sendCommand(context, command, input.commandId), isPostUnavailable ? 'postId' : 'key');
+  const reply = await sendCommand(context, command, input.commandId);
+  if (reply.accepted && post) await context.services.markReadByReaction(context, post);
+  return toResult(reply, isPostUnavailable ? 'postId' : 'key');
 }
 
 /**

@@ -6,8 +6,8 @@ import { replyAwaitsApproval } from '../interaction-policies/rules.ts';
 // Thread rules as SQL fragments. Each argument is a query parameter or a table-qualified column.
 
 /** The id of the first post of a post's thread. */
-export const threadOf = (post: string): string =>
-  `coalesce((select link.thread_id from ${live}.thread_links link where link.post_id = ${post}), ${post})`;
+export const threadOf = (post: string, schema: string = live): string =>
+  `coalesce((select link.thread_id from ${schema}.thread_links link where link.post_id = ${post}), ${post})`;
 
 /** The user who started a post's thread. Null if the first post was deleted. */
 export const starterOf = (post: string): string =>
@@ -61,6 +61,9 @@ export const canHide = (
   user: UserSql,
 ): string => `coalesce(posts.author_id <> ${user} and ${isInAudience(user, 'posts')} and ${canTakePart(user)}
   and ${user} in (posts.parent_author_id, ${starterOf('posts.id')}) and posts.author_id is distinct from ${starterOf('posts.id')}, false)`;
+
+export const hasMutedThread = (user: string, thread: string): string =>
+  `exists (select from ${live}.left_threads quit where (quit.user_id, quit.thread_id) = (${user}, ${thread}) offset 0)`;
 
 /** Whether the user left the post's thread before the log position `place`. */
 export const hadLeftThread = (user: string, post: string, place: string): string => `exists (

@@ -1,23 +1,28 @@
 import { readModelTable } from '../../model/declarations/table.ts';
 import { isPublicOrUnlisted } from '../posts/details.ts';
 import { notifiedParticipantsOf, rowsIfPostHas } from '../posts/parts.ts';
+import { threadOf } from './rules.ts';
 
-/** The parent of each reply. The parent may have been deleted. */
+/** The parent and the thread of each reply. The parent may have been deleted. */
 export const replies = readModelTable({
   name: 'replies',
   columns: {
     post_id: 'uuid not null',
     parent_id: 'uuid not null',
     place: 'bigint not null',
+    // Null only until the end of a replay.
+    thread_id: 'uuid',
   },
   key: ['post_id'],
-  indexes: { replies_by_parent: '(parent_id, place)' },
+  indexes: { replies_by_parent: '(parent_id, place)', replies_by_thread: '(thread_id, place)' },
   addedBy: {
-    PostCreated: rowsIfPostHas(['parent'], ({ postId }, _, parent) => ({ post_id: postId, parent_id: parent.postId })),
+    PostCreated: rowsIfPostHas(['parent'], ({ postId }, _, parent) => ({ post_id: postId, parent_id: parent.postId, thread_id: null })),
   },
+  completedBy: `select post_id, parent_id, place, ${threadOf('batch.post_id', 'schema')} from batch`,
+  completedAfterLoad: 'true',
   removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }), ReplyDetached: ({ postId }) => ({ post_id: postId }) },
   appendedByReplay: true,
-  countedIn: { 'posts.reply_count': 'parent_id' },
+  countedIn: { 'posts.reply_count': 'parent_id', 'posts.thread_reply_count': 'thread_id' },
   onPostRemoval: { by: 'post_id', alsoWrittenBy: ['ReplyDetached'] },
   onAccountDeletion: 'in-batches',
 });

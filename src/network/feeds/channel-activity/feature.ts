@@ -1,6 +1,6 @@
-import { clampPositions } from '../../model/declarations/recovery.ts';
+import { clampPositions, type RecoveryRule } from '../../model/declarations/recovery.ts';
 import type { Feature } from '../../model/feature.ts';
-import { channelReadTables } from './tables.ts';
+import { channelReadTables, repliedThreads, threadReadTable } from './tables.ts';
 import type { ChannelWatchers } from './watchers.ts';
 
 const readMarker = {
@@ -12,15 +12,29 @@ const readMarker = {
   dependsOnPositions: true,
 } as const;
 
-/** The unread posts and the latest post of each channel that the viewer is a member of. */
+const clampThreadMarker: RecoveryRule = (row, { place }) => ({
+  ...row,
+  place: Math.min(Number(row['place']), place),
+  singles: (row['singles'] as readonly number[]).filter((single) => single <= place),
+});
+
+/** What is unread in the viewer's channels and followed threads, and the latest post of each channel. */
 export const channelActivityFeature: Feature = {
+  tables: [repliedThreads],
   state: {
-    migrations: [channelReadTables],
+    migrations: [channelReadTables, threadReadTable],
     tables: [
       {
         ...readMarker,
         name: 'starling.channel_read_marks',
         description: 'read markers of channels',
+        onAccountDeletion: { deleteBy: 'user_id' },
+      },
+      {
+        ...readMarker,
+        name: 'starling.thread_read_marks',
+        description: 'read markers of threads',
+        onRecovery: clampThreadMarker,
         onAccountDeletion: { deleteBy: 'user_id' },
       },
       {

@@ -1,30 +1,18 @@
 import { limits } from '../../../config/limits.ts';
 import type { UserId } from '../../../events/ids.ts';
-import { positionParameter, type Position } from '../../../events/position.ts';
 import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import type { PostId } from '../../model/values/post-id.ts';
 import { hiddenFrom, isInactive } from '../../visibility/accounts-sql.ts';
-import { canViewPost, isWithheld, passesHomeRules } from '../../visibility/sql.ts';
+import { canViewPost } from '../../visibility/sql.ts';
 import { isInChannel } from '../../visibility/timelines-sql.ts';
 import { channelEntriesSql } from '../timelines/queries.ts';
+import { channelReadUpTo, isNewsTo, isUnseen, isWanted, seenIn } from './read-sql.ts';
 
-// Unread posts are counted when someone asks, from one marker per member and channel, so a new post writes nothing for the members.
-
-/**
- * The active channels among `$2` of which `$1` is a member, each with the position up to which its posts count as read. A follow keeps the
- * position of the request, so the approval is looked up.
- */
-const joined = `(
-  select followee as id, greatest(follows.place,
-      (select place from ${live}.acceptances yes where (yes.followee, yes.follower) = (follows.followee, $1)),
-      (select place from starling.channel_read_marks where (user_id, channel_id) = ($1, follows.followee)),
-      (select max(place) from starling.channel_read_start)) as read_up_to
-  from unnest($2::uuid[]) as wanted (id), lateral (select * from ${live}.follows where (follower, followee) = ($1, wanted.id) offset 0) follows
-  where not ${isInactive('follows.followee')} offset 0) joined`;
-
-/** A channel's page shows its managers every post, but those that they have muted or blocked must not call them back or reach their email. */
-const isWanted = `(${passesHomeRules('$1::uuid')} and not ${isWithheld('$1::uuid', 'posts.author_id')}) is true`;
+/** The active channels among `$2` of which `$1` is a member, each with the position up to which its posts count as read. */
+export const joined = `(select * from (
+    select id, ${channelReadUpTo('$1::uuid', 'wanted.id')} as read_up_to from unnest($2::uuid[]) as wanted (id) offset 0) asked
+  where read_up_to is not null offset 0) joined`;
 
 /**
  * Selects the newest `$3` entries of the page of the channel `joined` after the position `after`. The search ends after a fixed number of
@@ -37,7 +25,7 @@ function selectNewest(replies: boolean, after: string, condition = 'true'): stri
     '$1::uuid',
     'joined.id',
     replies ? 'all' : 'threads',
-    `${condition} and ${isWanted} and place > coalesce((${oldest}), ${after})`,
+    `${condition} and ${isWanted('$1::uuid')} and place > coalesce((${oldest}), ${after})`,
   );
   return `select post_id::text from (${entries} order by place desc limit $3) newest order by place desc`;
 }
@@ -50,8 +38,8 @@ export interface ChannelPosts {
 
 /** Other users' threads that the viewer has not read, after the packed position `after`. Omits channels that are not the viewer's. */
 export function findUnreadPosts(db: Queryable, viewer: UserId, channels: readonly UserId[], after = 0): Promise<ChannelPosts[]> {
-  // Members have seen the migrated posts in the product, and must get no email about them.
-  const unread = selectNewest(false, 'greatest(joined.read_up_to, $4::bigint)', 'author_id <> $1 and migrated_id is null');
+  const isUnread = `${isNewsTo('$1::uuid')} and (select ${isUnseen('posts.place')} from ${seenIn('$1::uuid', 'posts.id', '0')})`;
+  const unread = selectNewest(false, 'greatest(joined.read_up_to, $4::bigint)', isUnread);
   return db.query<ChannelPosts>({
     name: 'unread-channel-posts',
     text: `with ${hiddenFrom('$1::uuid')} select id, array(${unread}) as "postIds" from ${joined}`,
@@ -66,17 +54,6 @@ export function findLatestPosts(db: Queryable, viewer: UserId, channels: readonl
     text: `with ${hiddenFrom('$1::uuid')} select id, array(${selectNewest(true, '0')}) as "postIds" from ${joined}`,
     values: [viewer, plainArray(channels), count],
   });
-}
-
-/** Returns whether the marker moved, which it never does backward. */
-export async function advanceReadMarker(db: Queryable, user: UserId, channel: UserId, upTo: Position): Promise<boolean> {
-  const changed = await db.query({
-    name: 'set-channel-read-mark',
-    text: `insert into starling.channel_read_marks as mark values ($1, $2, $3)
-      on conflict (user_id, channel_id) do update set place = excluded.place where excluded.place > mark.place returning 1`,
-    values: [user, channel, positionParameter(upTo)],
-  });
-  return changed.length > 0;
 }
 
 /** The members among `viewers` of the posts' channels, without those who cannot read the post. It also works for deleted posts. */

@@ -2,22 +2,18 @@ import DataLoader from 'dataloader';
 import { limits } from '../../../config/limits.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { viewerOf } from '../../../gateway/context.ts';
-import { checkPositionExists, parseCursor } from '../../../gateway/cursors.ts';
-import { checkMembership } from '../../content/channels/service/access.ts';
 import { isEmpty, type Rules } from '../../graph/filters/rules.ts';
 import type { Context } from '../../model/context.ts';
-import { fail, type Result } from '../../model/result.ts';
 import type { PostRow } from '../../model/rows/post-row.ts';
-import { parseChannelId } from '../../model/values/channel.ts';
 import type { PostId } from '../../model/values/post-id.ts';
 import { omitMutedWords } from './muted-words.ts';
-import { advanceReadMarker, findLatestPosts, findUnreadPosts, type ChannelPosts } from './queries.ts';
+import { findLatestPosts, findUnreadPosts, type ChannelPosts } from './queries.ts';
+import { findThreadsWithUnreadReplies } from './thread-queries.ts';
 
 export interface ChannelActivity {
   readonly channelId: UserId;
-  readonly unreadCount: number;
-  /** Null if there is none, or if there may be older ones than were counted. */
-  readonly oldestUnreadPostId: PostId | null;
+  /** The unread first posts of threads, newest first. */
+  readonly postIds: readonly PostId[];
 }
 
 /** Null unless the viewer is a member and the channel is active. */
@@ -25,18 +21,41 @@ export async function getActivity(context: Context, channelId: UserId): Promise<
   const { database } = context.services;
   if (context.viewerId === null) return null;
   const unread = await loadPosts(context, 'unread channel posts', channelId, (viewer, ids) => findUnreadPosts(database, viewer, ids));
-  if (unread === null) return null;
-  const { length } = unread.postIds;
-  return { channelId, unreadCount: length, oldestUnreadPostId: (length < limits.channelUnreadMax && unread.postIds.at(-1)) || null };
+  return unread && { channelId, postIds: unread.postIds };
+}
+
+/** Null if there is none, or if there may be older ones than were counted. */
+export const oldestUnreadPostOf = ({ postIds }: ChannelActivity): PostId | null =>
+  (postIds.length < limits.channelUnreadMax && postIds.at(-1)) || null;
+
+/** The ids of the threads that have an unread first post or reply, with the newest such post first. */
+export async function listUnreadThreads(context: Context, { channelId, postIds }: ChannelActivity): Promise<PostId[]> {
+  const { services, loaders } = context;
+  const viewer = viewerOf(context);
+  const read = async (ids: readonly UserId[]) => {
+    const rules = await services.mutedWords.rulesFor(viewer);
+    const found = await findThreadsWithUnreadReplies(services.database, viewer, [...new Set(ids)], examinedWith(rules));
+    const threads = await omitMutedWords(services, viewer, rules, found);
+    return ids.map((id) => threads.filter((thread) => thread.channelId === id));
+  };
+  const replied = await loaders.once('unread replies', () => new DataLoader(read, { cache: false })).load(channelId);
+  const newestByThread = new Map(postIds.map((id) => [id, id]));
+  for (const thread of replied) if (thread.postIds[0]) newestByThread.set(thread.threadId, thread.postIds[0]);
+  // Ids begin with their time.
+  const newestFirst = [...newestByThread].toSorted(([, one], [, other]) => (one < other ? 1 : -1));
+  return newestFirst.slice(0, limits.channelUnreadMax).map(([threadId]) => threadId);
 }
 
 export async function getLatestPost(context: Context, channelId: UserId): Promise<PostRow | null> {
   const latest = await loadPosts(context, 'latest channel posts', channelId, (viewer, ids, rules) =>
-    findLatestPosts(context.services.database, viewer, ids, isEmpty(rules) ? 1 : limits.channelUnreadMax),
+    findLatestPosts(context.services.database, viewer, ids, examinedWith(rules)),
   );
   const postId = latest?.postIds[0];
   return postId ? context.loaders.posts.load(postId) : null;
 }
+
+/** How many posts to read in order to find the newest one that the viewer's muted words leave. */
+export const examinedWith = (rules: Rules): number => (isEmpty(rules) ? 1 : limits.channelUnreadMax);
 
 /** Calls `find` once for all the channels of a page. */
 function loadPosts(
@@ -54,22 +73,4 @@ function loadPosts(
   };
   // Without a cache, each of several mutations in one request sees its own change.
   return loaders.once(name, () => new DataLoader(read, { cache: false })).load(channelId);
-}
-
-/** @throws UNAUTHENTICATED, CURSOR_INVALID */
-export async function markChannelRead(
-  context: Context,
-  { id, upTo }: { readonly id: string; readonly upTo: string },
-): Promise<Result<{ readonly channelId: UserId }>> {
-  const { services } = context;
-  const viewerId = viewerOf(context);
-  const channelId = parseChannelId(id);
-  if (channelId === undefined) return fail('channel-not-found', 'id');
-  const refusal = await checkMembership(context, channelId, 'id');
-  if (refusal) return refusal;
-  const position = parseCursor(`user/${channelId}`, upTo, services.logId);
-  // The marker never moves back, so a position beyond the log would mark future posts as read.
-  await checkPositionExists(services, position);
-  if (await advanceReadMarker(services.database, viewerId, channelId, position)) services.channelWatchers.publishRead(viewerId, channelId);
-  return { ok: true, channelId };
 }

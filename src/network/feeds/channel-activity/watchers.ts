@@ -66,8 +66,8 @@ export class ChannelWatchers {
     });
   }
 
-  /** Notifies the user's subscriptions on all gateways that a read marker has moved. */
-  publishRead(user: UserId, channel: UserId): void {
+  /** Notifies the user's subscriptions on all gateways that a read marker has moved. Null stands for all channels. */
+  publishRead(user: UserId, channel: UserId | null): void {
     this.#ports.transport.publish(this.#subject, { ...kind, body: { user, channel } });
   }
 
@@ -101,12 +101,14 @@ export class ChannelWatchers {
 /** A deletion does not say whether the post was in a channel. */
 function changedPostId({ event }: FeedEvent): PostId | undefined {
   if ((event.type === 'PostCreated' && !event.history) || event.type === 'PostEdited') return event.details?.channel && event.postId;
+  if (event.type === 'AnswerHidden' || event.type === 'AnswerUnhidden') return event.postId;
   return event.type === 'PostDeleted' || event.type === 'PostRestored' ? event.postId : undefined;
 }
 
 /** The live feed reports the start and the end of a membership as a follow and an unfollow by the member. */
 function viewersToReload({ event, user }: FeedEvent): UserId[] {
   if (event.type === 'UserBlocked' || event.type === 'UserUnblocked') return [user, event.blockedId];
+  if (event.type === 'ThreadLeft' || event.type === 'ThreadRejoined') return [user];
   if (event.type === 'UserMuted' || event.type === 'UserUnmuted' || changesPreferences(event)) return [user];
   return isChannelId(otherUserOf(event) ?? '') ? [user] : [];
 }

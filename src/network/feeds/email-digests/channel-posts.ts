@@ -14,6 +14,7 @@ import { isChannel } from '../../model/values/channel.ts';
 import { isInChannel } from '../../visibility/timelines-sql.ts';
 import { omitMutedWords } from '../channel-activity/muted-words.ts';
 import { findUnreadPosts } from '../channel-activity/queries.ts';
+import { findThreadsWithUnreadReplies } from '../channel-activity/thread-queries.ts';
 import { notificationBody, type Reads } from '../web-push/message.ts';
 import { toPostItem, type Digest, type MissedItem } from './missed.ts';
 
@@ -22,7 +23,7 @@ import { toPostItem, type Digest, type MissedItem } from './missed.ts';
 
 type Ports = Reads & { readonly logId: LogId; readonly mutedWords: Pick<MutedWords, 'match'> };
 
-/** Returns the unread threads up to `upTo` that `listed` does not have, newest first. One item beyond the limit shows that there are more. */
+/** Returns the unread posts and replies up to `upTo` that `listed` does not have, newest first. One item beyond the limit shows that there are more. */
 export async function findMissedChannelPosts(
   ports: Ports,
   digest: Digest,
@@ -40,7 +41,8 @@ export async function findMissedChannelPosts(
   const channels = await findChannels(database, channelIds);
   const items: MissedItem[] = [];
   for (const post of posts) {
-    const title = t('digest.channelPost', { name: post.author.name, channel: channels.get(post.channel!.id)!.name });
+    const values = { name: post.author.name, channel: channels.get(post.channel!.id)!.name };
+    const title = post.inReplyTo === null ? t('digest.channelPost', values) : t('digest.channelReply', values);
     const body = notificationBody(post, await findNotificationWarning(database, digest.userId, post), t);
     items.push(toPostItem({ title, body, path: pathOf(post) }, post));
   }
@@ -52,7 +54,7 @@ async function findUnreadSinceLastEmail(ports: Ports, { userId, firstPlace }: Di
   const [scope] = await database.query<{ after: number; channels: UserId[] }>({
     text: `select after::float8, array(select followee::text from ${live}.follows member
         where follower = $1 and ${isChannel('followee')} and followee not in (${selectHiddenRepostersAndChannels('$1')})
-          and exists (select from ${live}.posts where ${isInChannel('member.followee')} and in_reply_to is null and place > after offset 0)
+          and exists (select from ${live}.posts where ${isInChannel('member.followee')} and place > after offset 0)
         order by place desc limit ${limits.digestChannelsMax}) as channels
       from (select greatest(place, coalesce((select place from starling.digest_marks where user_id = $1), $2)) as after
         from ${live}.digest_subscribers where user_id = $1 and includes_channels) subscriber`,
@@ -60,7 +62,10 @@ async function findUnreadSinceLastEmail(ports: Ports, { userId, firstPlace }: Di
   });
   if (scope === undefined) return [];
   const unread = await findUnreadPosts(database, userId, scope.channels, scope.after);
-  const shown = await omitMutedWords(ports, userId, await findRules(database, userId), unread);
+  const threads = await findThreadsWithUnreadReplies(database, userId, scope.channels, limits.threadRepliesExaminedMax, scope.after);
+  // A discussion is easier to follow from where the member left it.
+  const replies = threads.map(({ postIds }) => ({ postIds: postIds.slice(-limits.digestRepliesPerThreadMax) }));
+  const shown = await omitMutedWords(ports, userId, await findRules(database, userId), [...unread, ...replies]);
   const lookups = shown.flatMap(({ postIds }) => postIds.map((id) => ({ id, viewer: userId })));
   return (await findPosts(database, logId, lookups)).filter((post) => post !== null);
 }

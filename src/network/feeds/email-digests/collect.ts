@@ -4,13 +4,13 @@ import { msFromNow } from '../../instance/mail/tables.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import type { CreateSteps } from '../../model/jobs/log-consumer.ts';
 import type { UserId } from '../../../events/ids.ts';
-import { mayNotifyFollowers } from '../notifications/new-posts.ts';
+import { isSilent } from '../../content/posts/details.ts';
 import { causesIn, findRecipients, type Cause, type Reason } from '../notifications/recipients.ts';
 
-/** An event that is addressed to a user, or a new thread in a channel. */
+/** An event that is addressed to a user, or a new post in a channel. */
 type Concerned = readonly { readonly user_id?: UserId; readonly channel_id?: UserId; readonly place: number; readonly time: number }[];
 
-const emailedReasons: readonly Reason[] = ['addressed', 'message', 'channel'];
+const emailedReasons: readonly Reason[] = ['addressed', 'message', 'channel', 'thread'];
 
 const isSubscriber = (user: string): string =>
   `exists (select from ${live}.digest_subscribers subscriber where subscriber.user_id = ${user})`;
@@ -35,7 +35,7 @@ export const steps: CreateSteps<Concerned> = ({ log, database, clock }) => ({
   async collect(commits) {
     const causes = causesIn(log.id, commits).filter(({ time }) => time > clock.now() - limits.mailKeptMs);
     // Notifications about new posts are not emailed, so their recipients need no query.
-    const needed = causes.map((cause) => ({ ...cause, hasFollowersToNotify: false }));
+    const needed = causes.map((cause) => ({ ...cause, hasFollowersToNotify: false, groupThreads: true }));
     const candidates = await findRecipients({ database, namespace: log.namespace }, needed, { where: isSubscriber });
     const at = ({ position, time }: Cause) => ({ place: packEventPosition(position.commit, position.index), time });
     return [
@@ -43,8 +43,8 @@ export const steps: CreateSteps<Concerned> = ({ log, database, clock }) => ({
         .filter(({ reason }) => emailedReasons.includes(reason))
         .map(({ recipient, cause }) => ({ user_id: recipient, ...at(cause) })),
       ...causes.flatMap((cause) => {
-        const { event, user, time } = cause;
-        const channel = event.type === 'PostCreated' && mayNotifyFollowers(event, user, time) && event.details?.channel;
+        const { event } = cause;
+        const channel = event.type === 'PostCreated' && !isSilent(event) && event.details?.channel;
         return channel ? { channel_id: channel.id, ...at(cause) } : [];
       }),
     ];

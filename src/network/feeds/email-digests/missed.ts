@@ -3,16 +3,15 @@ import type { LogId, UserId } from '../../../events/ids.ts';
 import { unpackPosition, positionParameter } from '../../../events/position.ts';
 import type { Translate } from '../../../i18n/catalogue.ts';
 import type { PageRange } from '../../../projections/pages.ts';
-import { findPosts } from '../../content/posts/queries.ts';
 import { findConversation, type ConversationRow } from '../../messaging/direct-messages/queries/conversations.ts';
 import { readInbox } from '../../messaging/inbox/messages.ts';
 import type { PushMessage } from '../../model/ports/push-notifier.ts';
 import type { PostRow } from '../../model/rows/post-row.ts';
 import type { NotificationFilter } from '../notifications/filter.ts';
-import { channelKinds, moderationKinds } from '../notifications/notification.ts';
+import { channelKinds, isUnread, moderationKinds } from '../notifications/notification.ts';
 import { describeChannelNotification } from '../notifications/of-channels/message.ts';
 import { readNotifications } from '../notifications/queries.ts';
-import { buildPushMessage, truncateMessage, type Reads } from '../web-push/message.ts';
+import { describePostNotification, truncateMessage, type Reads } from '../web-push/message.ts';
 
 // These functions read the user's own lists, so an email follows the same rules for blocks, mutes, filters and message requests as the site.
 
@@ -37,17 +36,14 @@ type Ports = Reads & { readonly logId: LogId };
 /** Enough that one lively thread or conversation does not hide the others. */
 const examinedMax = 500;
 
-/** Returns unread mentions, replies and quotes, newest first. One item beyond the limit shows that there are more. */
+/** Returns unread mentions, replies, quotes and followed threads, newest first. One item beyond the limit shows that there are more. */
 export async function findMissedPosts(ports: Ports, digest: Digest, t: Translate): Promise<MissedItem[]> {
-  const { database, logId } = ports;
-  const rows = await readUnread(ports, digest, { list: 'MENTIONS' });
-  const missed = rows.filter(({ kind, createdAt }) => ['MENTION', 'REPLY', 'QUOTE'].includes(kind) && createdAt >= digest.since);
+  const rows = await readUnread(ports, digest, { kinds: ['MENTION', 'REPLY', 'QUOTE', 'THREAD'] });
+  const missed = rows.filter((row) => isUnread(row) && row.createdAt >= digest.since);
   const items: MissedItem[] = [];
   for (const notification of missed.slice(0, limits.digestItemsMax + 1)) {
-    const message = await buildPushMessage(ports, notification, { mentions: true, answers: true }, t);
-    if (message === undefined) continue;
-    const [post] = await findPosts(database, logId, [{ id: notification.postId!, viewer: digest.userId }]);
-    items.push(toPostItem(message, post));
+    const message = await describePostNotification(ports, notification, t);
+    if (message) items.push(toPostItem(message, message.post));
   }
   return items;
 }
@@ -66,9 +62,9 @@ async function readUnread({ database, logId, readMarkers }: Ports, digest: Diges
   return (await readNotifications(database, logId, digest.userId, rangeOf(logId, { ...digest, firstPlace }), { ...filter, except })).rows;
 }
 
-export function toPostItem(message: Pick<PushMessage, 'title' | 'body' | 'path'>, post: PostRow | null | undefined): MissedItem {
+export function toPostItem(message: Pick<PushMessage, 'title' | 'body' | 'path'>, post: PostRow): MissedItem {
   const { title, body } = truncateMessage(message);
-  return { title, path: message.path, ...(message.body === post?.contentWarning ? { warning: body } : { body }) };
+  return { title, path: message.path, ...(message.body === post.contentWarning ? { warning: body } : { body }) };
 }
 
 /** Like `findMissedPosts`, with one item per conversation. The text is omitted, because its sender did not agree to have it emailed. */

@@ -4,6 +4,7 @@ import { live } from '../../model/sql/live-schema.ts';
 import { newPostSource } from './new-posts.ts';
 import { channelSource } from './of-channels/sql.ts';
 import { recordSource } from './of-records.ts';
+import { threadReplySource, threadSource } from './of-threads.ts';
 import { postUpdateSource } from './post-updates.ts';
 import { channelRequestSource, followRequestSource } from './requests.ts';
 import type { Source, SourceScope } from './source.ts';
@@ -13,7 +14,7 @@ import { oneActorSource, selectCommon } from './stored.ts';
 // longer than reading a page. A page therefore has only the common kinds in its own plan. It gets the others from a function, in which each
 // source has a separate plan that is set up only if the recipient has such rows.
 
-const sources: readonly Source[] = [
+const sourcesWithoutThreads: readonly Source[] = [
   oneActorSource,
   followRequestSource,
   newPostSource,
@@ -22,6 +23,8 @@ const sources: readonly Source[] = [
   channelSource,
   channelRequestSource,
 ];
+
+const sources = [...sourcesWithoutThreads, threadSource];
 
 /** SQL expressions that select the nearest `size` candidates between two positions. Several candidates can have the same position. */
 export interface Batch extends Omit<SourceScope, 'nearest'> {
@@ -44,10 +47,11 @@ export function selectCandidates(batch: Batch): string {
   return `${selectCommon(scope)} union all select * from ${live}.${functionName(order)}(${values.join(', ')}) as others (${columns})`;
 }
 
-/** The same without the function. A statement for many recipients then sets up each source only once. */
-export function selectCandidatesInline(batch: Batch): string {
+/** The same without the function, for one position. A statement for many recipients then sets up each source only once. */
+export function selectCandidatesInline(batch: Batch, groupThreads: boolean): string {
   const scope = scopeOf(batch);
-  return [selectCommon(scope), ...sources.map((source) => selectFrom(source, scope))].join(' union all ');
+  const others = groupThreads ? [...sourcesWithoutThreads, threadReplySource] : sourcesWithoutThreads;
+  return [selectCommon(scope), ...others.map((source) => selectFrom(source, scope))].join(' union all ');
 }
 
 const functionName = (order: Order): string => `notification_candidates_${order}`;

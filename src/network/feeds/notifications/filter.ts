@@ -55,21 +55,24 @@ export const filterParameters: FilterSql = {
 
 const allKinds = selectedKinds(everyInclusion);
 
+/** An SQL condition: replies in channels notify as `THREAD`, and not as `REPLY` or `CONVERSATION`. */
+export const groupsThreads = ({ kinds }: Pick<FilterSql, 'kinds'>): string => `('THREAD' = any(${kinds}))`;
+
 /** The whole list `ALL`, with every kind. */
-export const noFilter: FilterSql = {
-  kinds: `'${plainArray(allKinds)}'::text[]`,
+export const noFilter = (groupThreads: boolean): FilterSql => ({
+  kinds: `'${plainArray(selectedKinds({ ...everyInclusion, groupThreads }))}'::text[]`,
   includesOrdinary: 'true',
   includesStrangers: 'false',
   actor: 'null::uuid',
   post: 'null::uuid',
   excluded: 'null::jsonb',
-};
+});
 
-/** Edits, ended polls and new posts never count as coming from strangers, because the recipient chose the post or its author. */
+/** Edits, ended polls, new posts and threads never count as coming from strangers, because the recipient chose what they are about. */
 const kindsByList: Readonly<Record<NotificationList, readonly NotificationKind[]>> = {
   ALL: allKinds,
   MENTIONS: ['MENTION', 'REPLY', 'CONVERSATION', 'QUOTE'],
-  STRANGERS: allKinds.filter((kind) => kind !== 'EDIT' && kind !== 'POLL' && kind !== 'POST'),
+  STRANGERS: allKinds.filter((kind) => kind !== 'EDIT' && kind !== 'POLL' && kind !== 'POST' && kind !== 'THREAD'),
 };
 
 /** Applies `clearedUpTo`, which is a bound instead of a parameter. */

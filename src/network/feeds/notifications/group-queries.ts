@@ -55,9 +55,9 @@ const isPostHidden = `(event.post_id is not null and (exists (select from ${live
  */
 const summarySql = `with ${hiddenFrom('$3')}, members as (
     select place, actor, notified_at, ${groupKeySql} as key from unnest($4::text[]) wanted (wanted_kind) cross join lateral (
-      ${selectStored('$3')} and kind = wanted_kind and place < $1 and place > greatest($13::bigint, (
+      ${selectStored('$3')} and kind = wanted_kind and not is_channel_reply and place < $1 and place > greatest($13::bigint, (
         select place from (select place, notified_at from ${live}.notifications
-          where recipient = $3 and kind = wanted_kind and place < $1 order by place desc limit $12::int) recent
+          where recipient = $3 and kind = wanted_kind and not is_channel_reply and place < $1 order by place desc limit $12::int) recent
         where notified_at < $11 and place <= $2 limit 1))
       order by place desc limit $12::int) event
     where (${groupKeySql} = any($10::text[]) and ${passesRulesOfActor('$3', filterParameters, isActorHidden)} and not ${isPostHidden}) is true)
@@ -118,7 +118,7 @@ export async function findSkippingBound(
   const [found] = await db.query<{ place: string | null }>({
     name: `notification-bound ${order}`,
     text: `select ${nearest}(place) as place from unnest($4::text[]) wanted (kind) cross join lateral (select place from ${live}.notifications
-      where recipient = $3 and kind = wanted.kind and place < $1 and place > $2 order by place ${order} offset $5::int limit 1) last`,
+      where recipient = $3 and kind = wanted.kind and not is_channel_reply and place < $1 and place > $2 order by place ${order} offset $5::int limit 1) last`,
     values: [...boundsOf(range), recipient, plainArray(kinds), limits.notificationsScannedMax],
   });
   return positionOrNull(logId, found!.place);
@@ -133,7 +133,7 @@ export async function findGroupBounds(
 ): Promise<Required<Bounds> | undefined> {
   const [found] = await db.query<Record<'oldest' | 'newest', string | null>>({
     text: `select min(place) as oldest, max(place) as newest from (select place from ${live}.notifications
-      where recipient = $1 and kind = $2 and ${group.postId ? 'about = $3' : '$3::uuid is null'} and notified_at / ${groupPeriodMs} = $4
+      where recipient = $1 and kind = $2 and not is_channel_reply and ${group.postId ? 'about = $3' : '$3::uuid is null'} and notified_at / ${groupPeriodMs} = $4
         and not undone offset 0) members`,
     values: [recipient, group.kind, group.postId, group.period],
   });

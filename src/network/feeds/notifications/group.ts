@@ -2,7 +2,8 @@ import { isCollectionName } from '../../content/records/keys.ts';
 import type { Inclusions, NotificationRow } from './notification.ts';
 
 /** The value of `Notification.group`. Records have one only on request, because earlier clients take every group for likes or reposts. */
-export function groupOf({ kind, postId, record }: NotificationRow, { includeRecords }: Inclusions): string | null {
+export function groupOf({ kind, postId, record, thread }: NotificationRow, { includeRecords }: Inclusions): string | null {
+  if (thread) return `${kind}-${thread.id}`;
   if (kind === 'LIKE' || kind === 'REPOST') return `${kind}-${postId}`;
   return includeRecords && record && postId ? `${kind}-${postId}-${record.collection}` : null;
 }
@@ -11,5 +12,5 @@ export function groupOf({ kind, postId, record }: NotificationRow, { includeReco
 export const recordGroupSql = `('RECORD-' || event.post_id || '-' || event.collection)`;
 
 export function isGroup(text: string): boolean {
-  return /^(?:LIKE|REPOST)-[\da-f-]{36}$/.test(text) || isCollectionName(/^RECORD-[\da-f-]{36}-(.+)$/.exec(text)?.[1]);
+  return /^(?:LIKE|REPOST|THREAD)-[\da-f-]{36}$/.test(text) || isCollectionName(/^RECORD-[\da-f-]{36}-(.+)$/.exec(text)?.[1]);
 }

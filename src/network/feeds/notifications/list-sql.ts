@@ -28,12 +28,12 @@ export const wantedPage = `(select asked.viewer as recipient,
 const filter: FilterSql = Object.fromEntries(pageParameters.map((name) => [name, `wanted.${name}`])) as Record<PageParameter, string>;
 
 /**
- * Selects the notifications of `wantedPage`, in order.
+ * Selects the notifications of `wantedPage` that meet a condition on the row `event`, in order.
  *
  * The candidates are merged before they are checked, so that the plan has each rule only once. The first batch has as many as the page.
  * PostgreSQL evaluates a recursive query on demand, so it reads another batch, twice as large, only while the rules leave the page short.
  */
-export function selectPage(order: Order): string {
+export function selectPage(order: Order, condition = 'true'): string {
   const [start, bounds] =
     order === 'desc'
       ? ['wanted.below', { below: 'previous.place', above: 'wanted.above' }]
@@ -46,11 +46,12 @@ export function selectPage(order: Order): string {
         select *, 2 * previous.size, row_number() over (rows current row) = previous.size
         from (${selectCandidates(batch)} ${firstRowsOf(batch)}) merged) next
       where previous.ends_batch)
-    select * from batches event where ${isShown(recipient, filter)} limit wanted.size`;
+    select * from batches event where ${isShown(recipient, filter)} and ${condition} limit wanted.size`;
 }
 
 /** Selects the notification of `wanted.recipient` at `wanted.place`, if there is one. */
-export function selectOne(): string {
-  const batch: Batch = { recipient, filter: noFilter, below: 'wanted.place + 1', above: 'wanted.place - 1', order: 'asc', size: '1' };
-  return `select * from (${selectCandidatesInline(batch)} offset 0) event where ${isShown(recipient, noFilter)} limit 1`;
+export function selectOne(groupThreads: boolean): string {
+  const everything = noFilter(groupThreads);
+  const batch: Batch = { recipient, filter: everything, below: 'wanted.place + 1', above: 'wanted.place - 1', order: 'asc', size: '1' };
+  return `select * from (${selectCandidatesInline(batch, groupThreads)} offset 0) event where ${isShown(recipient, everything)} limit 1`;
 }

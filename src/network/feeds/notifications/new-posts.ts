@@ -27,7 +27,7 @@ const approvedAt = `(select least(locks.ended, (select yes.place from ${live}.ac
   from ${live}.locks where locks.user_id = follows.followee and locks.place < follows.place and coalesce(locks.ended > follows.place, true) limit 1)`;
 
 /** As in `postTime`, an id that is much older than its commit belongs to an imported post. */
-const isImported = `(posts.migrated_id is not null or posts.remote is null and posts.created_at - ('x' || left(replace(posts.id::text, '-', ''), 12))::bit(48)::bigint >= ${clockSkewMsMax})`;
+export const isImported = `(posts.migrated_id is not null or posts.remote is null and posts.created_at - ('x' || left(replace(posts.id::text, '-', ''), 12))::bit(48)::bigint >= ${clockSkewMsMax})`;
 
 const chosenBy = (recipient: UserSql): string =>
   `${live}.follow_options chosen where chosen.follower = ${recipient} and chosen.option = 'notify'`;

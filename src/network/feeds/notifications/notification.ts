@@ -1,6 +1,6 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { PostId } from '../../model/values/post-id.ts';
-import type { Position } from '../../../events/position.ts';
+import { comparePositions, type Position } from '../../../events/position.ts';
 import type { UserRow } from '../../model/rows/user-row.ts';
 import { Edge } from '../../../gateway/connections.ts';
 import type { DataJson } from '../../model/values/data.ts';
@@ -27,13 +27,15 @@ export const moderationKinds = ['POST_RESTORED', 'OWNERSHIP_TRANSFERRED', 'JOINE
 export type CommonKind = (typeof notificationKinds)[number];
 export type ChannelKind = (typeof channelKinds)[number];
 export type ModerationKind = (typeof moderationKinds)[number];
-export type NotificationKind = CommonKind | ChannelKind | ModerationKind | 'RECORD';
+export type NotificationKind = CommonKind | ChannelKind | ModerationKind | 'RECORD' | 'THREAD';
 
 /** The further kinds that a client has asked for. */
 export interface Inclusions {
   readonly includeRecords?: boolean | null | undefined;
   readonly includeChannels?: boolean | null | undefined;
   readonly includeModeration?: boolean | null | undefined;
+  /** Adds `THREAD`. Selecting that kind also takes away the `REPLY` and `CONVERSATION` notifications of replies in channels. */
+  readonly groupThreads?: boolean | null | undefined;
 }
 
 export interface KindSelection extends Inclusions {
@@ -42,17 +44,29 @@ export interface KindSelection extends Inclusions {
 }
 
 /** The result has no duplicates. */
-export function selectedKinds({ kinds, includeRecords, includeChannels, includeModeration }: KindSelection): NotificationKind[] {
+export function selectedKinds({
+  kinds,
+  includeRecords,
+  includeChannels,
+  includeModeration,
+  groupThreads,
+}: KindSelection): NotificationKind[] {
   if (kinds) return [...new Set(kinds)];
   return [
     ...notificationKinds,
     ...(includeRecords ? (['RECORD'] as const) : []),
     ...(includeChannels ? channelKinds : []),
     ...(includeModeration ? moderationKinds : []),
+    ...(groupThreads ? (['THREAD'] as const) : []),
   ];
 }
 
-export const everyInclusion = { includeRecords: true, includeChannels: true, includeModeration: true } satisfies Required<Inclusions>;
+export const everyInclusion = {
+  includeRecords: true,
+  includeChannels: true,
+  includeModeration: true,
+  groupThreads: true,
+} satisfies Required<Inclusions>;
 
 export const isCommonKind = (kind: NotificationKind): kind is CommonKind => (notificationKinds as readonly string[]).includes(kind);
 
@@ -64,7 +78,8 @@ export interface Notification {
   readonly postId: PostId | null;
   readonly record?: NotifyingRecord;
   readonly channel?: ChannelNotice;
-  /** It is listed but alerts no device: an invitation from a stranger, or a restoration that closely follows another. */
+  readonly thread?: ThreadNotice;
+  /** It is listed but alerts no device: an invitation from a stranger, or a restoration or reply that closely follows another. */
   readonly isQuiet?: boolean;
   readonly createdAt: number;
   readonly position: Position;
@@ -73,9 +88,21 @@ export interface Notification {
 export interface NotificationRow extends Notification {
   /** It is the follow with which a new member's account was created, from the recipient's invitation. */
   readonly isArrival: boolean;
-  /** The recipient's read marker, and whether they have marked this notification by itself. */
+  /** The recipient's read marker, and whether they have marked this notification by itself, or read the reply of a `THREAD`. */
   readonly read: { readonly upTo: Position; readonly isMarked: boolean };
 }
+
+export interface ThreadNotice {
+  readonly id: PostId;
+  /** The position of the reply that it shows. In a list, that can be earlier than the notification's own. */
+  readonly position: Position;
+}
+
+/** The position that identifies a notification, and that read markers refer to. */
+export const causeOf = ({ position, thread }: Pick<Notification, 'position' | 'thread'>): Position => thread?.position ?? position;
+
+export const isUnread = (row: NotificationRow, upTo = row.read.upTo): boolean =>
+  !row.read.isMarked && comparePositions(causeOf(row), upTo) > 0;
 
 export interface NotifyingRecord {
   readonly collection: string;
@@ -98,5 +125,5 @@ export function notificationEdge(row: NotificationRow): Edge<NotificationRow> {
   return new Edge('notifications', row.position, row.actor.id, row);
 }
 
-export const notificationId = (numericIds: NumericIds, { recipient, position }: Pick<NotificationRow, 'recipient' | 'position'>): string =>
-  `${numericIds.format(position)}-${recipient}`;
+export const notificationId = (numericIds: NumericIds, row: Pick<Notification, 'recipient' | 'position' | 'thread'>): string =>
+  `${numericIds.format(causeOf(row))}-${row.recipient}`;

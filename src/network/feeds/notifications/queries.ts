@@ -7,7 +7,7 @@ import { live } from '../../model/sql/live-schema.ts';
 import { sharedStatement } from '../../model/sql/shared-statement.ts';
 import { filterValues, withoutCleared, type NotificationFilter } from './filter.ts';
 import { pageParameters, selectOne, selectPage, wantedPage, type PageParameter } from './list-sql.ts';
-import type { KindSelection, NotificationRow } from './notification.ts';
+import { isUnread, type Inclusions, type KindSelection, type NotificationRow } from './notification.ts';
 import type { ReadState } from './read-markers.ts';
 import { toCheckedRow, withColumns, type CheckedRow, type NotificationColumns } from './row-sql.ts';
 
@@ -15,6 +15,7 @@ import { toCheckedRow, withColumns, type CheckedRow, type NotificationColumns } 
 export interface NotificationKey {
   readonly recipient: UserId;
   readonly position: Position;
+  readonly groupThreads?: Inclusions['groupThreads'];
 }
 
 export interface NotificationsAsOf {
@@ -36,10 +37,14 @@ const definePages = (order: Order) =>
 
 const selectPages = { first: definePages('desc'), last: definePages('asc') };
 
+/** A thread's notification can stand above the read marker although its reply is read. */
+const isUnreadThread = `not (details #>> '{thread,isRead}')::boolean and (details #>> '{thread,place}')::bigint > wanted.above`;
+
 const selectCounts = sharedStatement<{ count: number; checks: number }, PageParameter>(
   'count-notifications',
   pageParameters,
-  `select count(*)::int as count, count(details -> 'filterCheck')::int as checks from ${wantedPage}, lateral (${selectPage('asc')}) page`,
+  `select count(*)::int as count, count(details -> 'filterCheck')::int as checks
+  from ${wantedPage}, lateral (${selectPage('asc', `(event.kind <> 'THREAD' or ${isUnreadThread})`)}) page`,
 );
 
 function pageValues(recipient: UserId, range: PageRange, size: number, filter: NotificationFilter) {
@@ -96,15 +101,25 @@ async function fillPage(read: (range: PageRange) => Promise<Page<CheckedRow>>, r
   };
 }
 
-const notificationsAtSql = `select ${checkpointSql}, rows.*
+const notificationsAtSql = (groupThreads: boolean) => `select ${checkpointSql}, rows.*
   from unnest($1::uuid[], $2::bigint[]) with ordinality as wanted (recipient, place, number)
-  left join lateral (${withColumns(selectOne())} offset 0) rows on true order by wanted.number`;
+  left join lateral (${withColumns(selectOne(groupThreads))} offset 0) rows on true order by wanted.number`;
+
+const statementsAt = {
+  plain: { name: 'notifications-at', text: notificationsAtSql(false) },
+  grouped: { name: 'notifications-at with threads', text: notificationsAtSql(true) },
+};
 
 /** Returns one result per key, with null if the notification does not exist or is hidden from its recipient. */
 export async function findNotifications(db: Queryable, logId: LogId, keys: readonly NotificationKey[]): Promise<NotificationsAsOf> {
+  const [plain, grouped] = [keys.filter((key) => !key.groupThreads), keys.filter((key) => key.groupThreads)];
+  if (plain.length > 0 && grouped.length > 0) {
+    const [first, second] = [await findNotifications(db, logId, plain), await findNotifications(db, logId, grouped)];
+    const [ofPlain, ofGrouped] = [first.notifications.values(), second.notifications.values()];
+    return { position: first.position, notifications: keys.map((key) => (key.groupThreads ? ofGrouped : ofPlain).next().value ?? null) };
+  }
   const found = await db.query<Found>({
-    name: 'notifications-at',
-    text: notificationsAtSql,
+    ...statementsAt[grouped.length > 0 ? 'grouped' : 'plain'],
     values: [plainArray(keys.map(({ recipient }) => recipient)), plainArray(keys.map(({ position }) => positionParameter(position)))],
   });
   const notifications = found.map((columns, index) => {
@@ -126,5 +141,5 @@ export async function countNotifications(
   const filter = { ...selection, except: read.singles.map((position) => ({ position })) };
   const [found] = await selectCounts(db, pageValues(recipient, range, max, filter));
   if (found!.checks === 0) return found!.count;
-  return (await readNotifications(db, read.upTo.logId, recipient, range, filter)).rows.length;
+  return (await readNotifications(db, read.upTo.logId, recipient, range, filter)).rows.filter((row) => isUnread(row, read.upTo)).length;
 }

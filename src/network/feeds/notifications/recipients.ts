@@ -4,6 +4,7 @@ import { type Queryable, plainArray } from '../../../projections/postgres/databa
 import { newlyMentioned } from '../../content/edits/events.ts';
 import { isSilent, mentionedHandles, ownerOf } from '../../content/posts/details.ts';
 import type { PostCreated } from '../../content/posts/events.ts';
+import { threadOf } from '../../content/threads/rules.ts';
 import { hasRequested } from '../../graph/follow-requests/queries.ts';
 import { messageTime } from '../../messaging/direct-messages/events.ts';
 import { live } from '../../model/sql/live-schema.ts';
@@ -27,6 +28,8 @@ export interface Cause {
   readonly time: number;
   /** False if it is known that no follower has asked to be notified about this post. */
   readonly hasFollowersToNotify?: boolean | undefined;
+  /** Whether to find the followers of a reply's thread too. */
+  readonly groupThreads?: boolean | null | undefined;
 }
 
 /**
@@ -35,8 +38,19 @@ export interface Cause {
  * - `update`: a post that the recipient reposted, quoted or voted in was edited, or its poll has ended.
  * - `channel`: an invitation, a request to join, the answer to either, a new ownership, or the removal or restoration of the recipient's post.
  * - `new-post`: the recipient has asked to be notified about the posts of the author or of the channel.
+ * - `thread`: the recipient follows the thread of a reply.
  */
-export type Reason = 'addressed' | 'backdated' | 'message' | 'follow' | 'reaction' | 'record' | 'update' | 'new-post' | 'channel';
+export type Reason =
+  | 'addressed'
+  | 'backdated'
+  | 'message'
+  | 'follow'
+  | 'reaction'
+  | 'record'
+  | 'update'
+  | 'new-post'
+  | 'channel'
+  | 'thread';
 
 export interface Candidate<Source extends Cause = Cause> {
   readonly cause: Source;
@@ -70,7 +84,8 @@ export async function findRecipients<Source extends Cause>(
   const stored = await selectStoredRecipients(database, causes, bound);
   const candidates = causes.flatMap((cause, index) => {
     const reasons = new Map<UserId, Reason>();
-    for (const recipient of stored.get(index) ?? []) reasons.set(recipient, storedReasons[cause.event.type] ?? 'update');
+    for (const [recipient, followsOnly] of stored.get(index) ?? [])
+      reasons.set(recipient, followsOnly ? 'thread' : (storedReasons[cause.event.type] ?? 'update'));
     const [reason, named] = namedRecipients(cause, namespace);
     for (const recipient of named) if (recipient !== cause.user || reason === 'channel') reasons.set(recipient, reason);
     const after = (index === 0 && 'after' in bound && bound.after) || '';
@@ -118,10 +133,15 @@ export function addresseesOf(post: PostCreated, namespace: string): UserId[] {
 }
 
 /** Whether only the read model knows all of the event's recipients. */
-export function needsReadModel({ event, user, time, hasFollowersToNotify = true }: Cause): boolean {
+export function needsReadModel(cause: Cause): boolean {
+  const { event, user, time, hasFollowersToNotify = true } = cause;
+  if (notifiesThread(cause)) return true;
   if (event.type === 'UserFollowed') return isChannelId(event.followeeId);
   return event.type === 'PostEdited' || event.type === 'PollEnded' || (hasFollowersToNotify && mayNotifyFollowers(event, user, time));
 }
+
+export const notifiesThread = ({ event, groupThreads }: Cause): boolean =>
+  groupThreads === true && event.type === 'PostCreated' && event.inReplyTo !== undefined && !isSilent(event);
 
 /** The events of users in these commits. */
 export function causesIn(logId: LogId, commits: readonly RecordedCommit[]): Cause[] {
@@ -131,8 +151,10 @@ export function causesIn(logId: LogId, commits: readonly RecordedCommit[]): Caus
   });
 }
 
+type StoredRecipient = readonly [recipient: UserId, onlyFollowsThread: boolean];
+
 /** By the index of the cause. */
-async function selectStoredRecipients(db: Queryable, causes: readonly Cause[], bound: Bound): Promise<Map<number, UserId[]>> {
+async function selectStoredRecipients(db: Queryable, causes: readonly Cause[], bound: Bound): Promise<Map<number, StoredRecipient[]>> {
   const asked = causes.flatMap((cause, number) => {
     if (!needsReadModel(cause)) return [];
     return {
@@ -146,27 +168,34 @@ async function selectStoredRecipients(db: Queryable, causes: readonly Cause[], b
   const limit = 'limit' in bound ? bound.limit : 'all';
   const isWanted = (user: string) =>
     'among' in bound ? `${user} = any($2::uuid[])` : 'where' in bound ? bound.where(user) : `${user} > coalesce(event.after, '${nilId}')`;
-  const rows = await db.query<{ number: number; recipients: UserId[] }>({
+  const rows = await db.query<{ number: number; recipients: StoredRecipient[] }>({
     // Unnamed, because the best plan depends on the bound.
-    text: `select number, json_agg(recipient) as recipients from (
-      select number, recipient
-      from (select * from json_to_recordset($1) as event (number int, place bigint, author uuid, post uuid, channel uuid, follower uuid, after uuid) order by number) event
+    text: `select number, json_agg(json_build_array(recipient, in_thread)) as recipients from (
+      select number, recipient, bool_and(in_thread) as in_thread
+      from (select * from json_to_recordset($1) as event (number int, place bigint, author uuid, post uuid, channel uuid, follower uuid, reply uuid, after uuid) order by number) event
       cross join lateral (
-        (select chosen.follower as recipient from ${live}.follow_options chosen
+        (select chosen.follower as recipient, false as in_thread from ${live}.follow_options chosen
           where followee = event.author and option = 'notify' and chosen.place < event.place and ${isWanted('chosen.follower')} order by 1 limit ${limit})
-        union all (select distinct recipient from ${live}.post_news news
+        union all (select distinct recipient, false from ${live}.post_news news
           where post_id = event.post and news.place = event.place and ${isWanted('recipient')} order by 1 limit ${limit})
-        union all (select user_id from ${live}.channel_managers manager where channel_id = event.channel and ${isWanted('manager.user_id')}
-          and ${hasRequested('event.follower', 'event.channel')} order by 1 limit ${limit})) found
-      order by number, recipient limit ${limit}) nearest group by number`,
+        union all (select user_id, false from ${live}.channel_managers manager where channel_id = event.channel and ${isWanted('manager.user_id')}
+          and ${hasRequested('event.follower', 'event.channel')} order by 1 limit ${limit})
+        union all (select user_id, true from ${live}.followed_threads followed where thread_id = ${threadOf('event.reply')}
+          and followed.place < event.place and ${isWanted('followed.user_id')} order by 1 limit ${limit})) found
+      group by number, recipient order by number, recipient limit ${limit}) nearest group by number`,
     values: [JSON.stringify(asked), ...('among' in bound ? [plainArray(bound.among)] : [])],
   });
   return new Map(rows.map(({ number, recipients }) => [number, recipients]));
 }
 
-function subjectOf({ event, user }: Cause) {
+function subjectOf(cause: Cause) {
+  const { event, user, time } = cause;
   if (event.type === 'UserFollowed') return { channel: event.followeeId, follower: user };
-  return event.type === 'PostCreated' ? { author: ownerOf(event.details, user) } : 'postId' in event && { post: event.postId };
+  if (event.type !== 'PostCreated') return 'postId' in event && { post: event.postId };
+  return {
+    ...(mayNotifyFollowers(event, user, time) && { author: ownerOf(event.details, user) }),
+    ...(notifiesThread(cause) && { reply: event.postId }),
+  };
 }
 
 const nilId = '00000000-0000-0000-0000-000000000000';

@@ -3,7 +3,7 @@ import { parseCursor, resumePosition } from '../../../gateway/cursors.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import { toPayload } from '../../model/graphql/payload.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
-import { notificationEdge, type NotificationRow, type NotifyingRecord, notificationId } from './notification.ts';
+import { isUnread, notificationEdge, type NotificationRow, type NotifyingRecord, notificationId } from './notification.ts';
 import {
   countUnreadNotifications,
   getReadMarker,
@@ -14,7 +14,6 @@ import {
   markNotificationRead,
 } from './service.ts';
 import { groupOf } from './group.ts';
-import { comparePositions } from '../../../events/position.ts';
 import { selectsAnyOf } from '../../model/graphql/selects-fields.ts';
 import { loadChannel } from '../../content/channels/service/access.ts';
 import { idTimestamp } from '../../model/values/post-id.ts';
@@ -64,10 +63,7 @@ export const resolvers = {
     channel: ({ channel }, _, context) => channel && loadChannel(context, channel.id),
     removal: ({ channel }) => channel?.removal && { ...channel.removal, postedAt: idTimestamp(channel.removal.postId) },
     group: groupOf,
-    isNew({ position, read }, { since = null }, { services }) {
-      const upTo = resumePosition({ since }, 'notifications', services) ?? read.upTo;
-      return !read.isMarked && comparePositions(position, upTo) > 0;
-    },
+    isNew: (row, { since = null }, { services }) => isUnread(row, resumePosition({ since }, 'notifications', services)),
   },
 
   NotificationRecord: {

@@ -23,6 +23,7 @@ export interface NotificationColumns extends UserColumns {
 interface Details {
   readonly record?: NotifyingRecord;
   readonly channel?: ChannelNotice;
+  readonly thread?: { readonly id: PostId; readonly place: string; readonly isRead: boolean };
   readonly isQuiet?: boolean;
   /** A post to which the rules in rules-sql.ts do not apply. */
   readonly postId?: PostId;
@@ -46,17 +47,18 @@ export interface CheckedRow {
 }
 
 export function toCheckedRow(logId: LogId, recipient: UserId, found: NotificationColumns): CheckedRow {
-  const { filterCheck, ...details } = found.details ?? {};
+  const { filterCheck, thread, ...details } = found.details ?? {};
   const row: NotificationRow = {
     recipient,
     kind: found.kind,
     actor: userRow(found),
     postId: found.notified_post,
     ...details,
+    ...(thread && { thread: { id: thread.id, position: unpackPosition(logId, thread.place) } }),
     createdAt: Number(found.notified_at),
     position: unpackPosition(logId, found.place),
     isArrival: found.is_arrival,
-    read: { upTo: unpackPosition(logId, found.read_up_to), isMarked: found.is_marked },
+    read: { upTo: unpackPosition(logId, found.read_up_to), isMarked: thread?.isRead ?? found.is_marked },
   };
   return { row, passes: filterCheck === undefined || passesFilters(filterCheck) };
 }

@@ -5,7 +5,7 @@ import { hasChosen } from '../../identity/privacy/table.ts';
 import { doesFollow, isHidden, isLimited, type UserSql } from '../../visibility/accounts-sql.ts';
 import { canBeNotifiedOf } from '../../visibility/sql.ts';
 import { hasAcceptedSender } from './accepted-senders.ts';
-import { matchesFilter, type FilterSql } from './filter.ts';
+import { groupsThreads, matchesFilter, type FilterSql } from './filter.ts';
 import { moderationKinds } from './notification.ts';
 import { ofPost } from './source.ts';
 import { wasNotifiedAt } from './table.ts';
@@ -15,16 +15,20 @@ import { wasNotifiedAt } from './table.ts';
 /** `is true` keeps the conditions in this order, and keeps them from becoming joins. */
 export const isShown = (recipient: UserSql, filter: FilterSql): string =>
   `(${passesRulesOfActor(recipient, filter, isHidden(recipient, 'event.actor'))}
-    and (event.post_id is null or ${ofPost(passesRulesOfPost(recipient))})) is true`;
+    and (event.post_id is null or ${ofPost(passesRulesOfPost(recipient, filter))})) is true`;
 
 /** While a follow is pending, its request notifies instead. */
 export const passesRulesOfActor = (recipient: UserSql, filter: FilterSql, isActorHidden: string): string =>
   `event.is_valid and ${matchesFilter(filter)} and not ${isActorHidden} and ${isInWantedList(recipient, filter)}
     and not (event.kind = 'FOLLOW' and ${hasRequested('event.actor', recipient)})`;
 
-/** A reply or quote that also mentions the recipient counts only as that. A new post's muted words are left to its `FilterCheck`. */
-const passesRulesOfPost = (recipient: UserSql): string => `${canBeNotifiedOf(recipient, 'post')}
-  and not (event.kind = 'MENTION' and (${recipient} in (post.author_id, post.parent_author_id) is true or ${wasNotifiedAt(recipient, 'event.place')}))
+/**
+ * A reply or quote that also mentions the recipient counts only as that, unless `THREAD` has taken its place. A new post's muted words are
+ * left to its `FilterCheck`.
+ */
+const passesRulesOfPost = (recipient: UserSql, filter: FilterSql): string => `${canBeNotifiedOf(recipient, 'post')}
+  and not (event.kind = 'MENTION' and (${recipient} = post.author_id or ${wasNotifiedAt(recipient, 'event.place', groupsThreads(filter))}
+    or (${recipient} = post.parent_author_id and (post.channel_id is null or not ${groupsThreads(filter)})) is true))
   and (event.kind in ('EDIT', 'POLL') or not ${hadLeftThread(recipient, 'post.id', 'event.place')})
   and (event.kind in ('LIKE', 'REPOST', 'RECORD', 'POST') or not ${hasMutedWord(recipient, 'post.id')})
   and not (event.kind in ('REPLY', 'CONVERSATION', 'MENTION') and ${isHiddenReply('post')})`;
@@ -40,7 +44,7 @@ function isInWantedList(recipient: UserSql, { includesOrdinary, includesStranger
     when event.kind = any('{${moderationKinds.join()}}') or starts_with(event.kind, 'CHANNEL_') and event.kind <> 'CHANNEL_REQUEST'
       and (event.kind <> 'CHANNEL_INVITATION' or event.actor = ${recipient}) then ${includesOrdinary}
     when ${isLimited('event.actor')} then ${includesOrdinary} and ${isFollowed}
-    when event.kind in ('POST', 'CHANNEL_REQUEST') then ${includesOrdinary}
+    when event.kind in ('POST', 'THREAD', 'CHANNEL_REQUEST') then ${includesOrdinary}
     when ${includesOrdinary} and not ${hasChosen(recipient, 'strangersApart')} then true
     when ${isFollowed} or ${hasAcceptedSender(recipient, 'event.actor')} then ${includesOrdinary}
     else ${includesStrangers} end`;

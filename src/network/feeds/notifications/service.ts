@@ -9,7 +9,7 @@ import type { Context } from '../../model/context.ts';
 import { waitForAtLeast, type AtLeast } from '../../model/read-your-writes.ts';
 import type { Result } from '../../model/result.ts';
 import type { NotificationItem } from '../timelines/subscriptions/items.ts';
-import { countNotifications, readNotifications } from './queries.ts';
+import { countNotifications, findNotifications, readNotifications } from './queries.ts';
 import type { NotificationFilter, ReactionGroup } from './filter.ts';
 import { isGroup } from './group.ts';
 import { findGroupBounds, findSkippingBound, summarizeGroups, type Bounds, type GroupSummary } from './group-queries.ts';
@@ -62,11 +62,16 @@ export async function getNotification(
   const [, number = '', recipient] = notificationIdPattern.exec(id) ?? [];
   const position = services.numericIds.parse(number);
   if (position === undefined || viewerId === null || recipient !== viewerId) return null;
+  const { database, logId } = services;
   const range = { take: 'first', count: 1, after: shifted(position, 1), before: shifted(position, -1), isOneWay: true } as const;
-  return (
-    (await readNotifications(services.database, services.logId, viewerId, range, { includesStrangers: true, ...inclusions })).rows[0] ??
-    null
-  );
+  const { rows } = await readNotifications(database, logId, viewerId, range, {
+    includesStrangers: true,
+    ...inclusions,
+    groupThreads: false,
+  });
+  if (rows[0] || !inclusions.groupThreads) return rows[0] ?? null;
+  // A list has only the latest notification of a thread.
+  return (await findNotifications(database, logId, [{ recipient: viewerId, position, groupThreads: true }])).notifications[0] ?? null;
 }
 
 export function getGroupSummaries(

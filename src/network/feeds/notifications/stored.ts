@@ -1,7 +1,8 @@
 import { live } from '../../model/sql/live-schema.ts';
 import type { UserSql } from '../../visibility/accounts-sql.ts';
+import { groupsThreads } from './filter.ts';
 import { storedKinds } from './notification.ts';
-import { forEachKind, type Source, type SourceScope } from './source.ts';
+import type { Source, SourceScope } from './source.ts';
 
 /** The rows of the table `notifications`, as candidates. */
 export const selectStored = (recipient: UserSql): string =>
@@ -11,7 +12,10 @@ export const selectStored = (recipient: UserSql): string =>
 /** The candidates that most pages consist of: follows, likes, reposts, replies, quotes and mentions. */
 export function selectCommon(scope: SourceScope): string {
   const { recipient, filter, nearest } = scope;
-  return `${forEachKind(scope, storedKinds, selectStored(recipient))} and ${filter.actor} is null
+  const parts = `case when chosen.kind in ('REPLY', 'CONVERSATION') and not ${groupsThreads(filter)} then '{f,t}' else '{f}' end::boolean[]`;
+  return `select found.* from (select chosen.kind, unnest(${parts}) as is_channel_reply from unnest(${filter.kinds}) chosen (kind)
+        where chosen.kind = any('{${storedKinds.join()}}') and ${filter.actor} is null) part
+      cross join lateral ${nearest(`${selectStored(recipient)} and (kind, is_channel_reply) = (part.kind, part.is_channel_reply)`)} found
     union all ${nearest(`select place, 'MENTION', mentioned_by, post_id, mentioned_at, true, null::json from ${live}.mentions
       where ${isMentionOf(recipient)} and not silent and 'MENTION' = any(${filter.kinds})`)}`;
 }
@@ -22,7 +26,8 @@ export const oneActorSource: Source = {
   hasRows: ({ filter }) => `${filter.actor} is not null`,
   // The subquery keeps PostgreSQL from preferring the index that has the order, and skipping everyone else's notifications.
   rows: ({ recipient, filter }) =>
-    `${selectStored(recipient)} and kind = any('{${storedKinds.join()}}') and actor = ${filter.actor} offset 0`,
+    `${selectStored(recipient)} and kind = any('{${storedKinds.join()}}') and actor = ${filter.actor}
+      and not (is_channel_reply and ${groupsThreads(filter)}) offset 0`,
   isValid: () => 'event.is_valid',
 };
 

@@ -10,11 +10,17 @@ import { hasNoPost } from '../../model/declarations/post-removal.ts';
 /** An SQL condition. A like or repost refers to the recipient's own post, and a follow has no post. */
 const isAboutActorsPost = `kind not in ('FOLLOW', 'LIKE', 'REPOST')`;
 
-/** An SQL condition: the post at `place` has notified the recipient as a reply or quote. */
-export const wasNotifiedAt = (recipient: string, place: string): string => `exists (select from ${live}.notifications notified
-  where (notified.place, notified.recipient) = (${place}, ${recipient}) and ${isAboutActorsPost} offset 0)`;
+/** An SQL condition: the post at `place` has notified the recipient as a reply or quote. `groupsThreads` is a condition too. */
+export const wasNotifiedAt = (
+  recipient: string,
+  place: string,
+  groupsThreads = 'false',
+): string => `exists (select from ${live}.notifications notified
+  where (notified.place, notified.recipient) = (${place}, ${recipient}) and ${isAboutActorsPost} and not (is_channel_reply and ${groupsThreads}) offset 0)`;
 
 const keyOf = (recipient: UserId, kind: string, actor: UserId, about: string) => ({ recipient, kind, actor, about });
+
+const addedAt = (time: number, isChannelReply = false) => ({ notified_at: time, undone: false, is_channel_reply: isChannelReply });
 
 /**
  * Users are notified only once about the same like, repost or follow. Undoing the action marks its row as `undone`, and repeating the
@@ -32,9 +38,11 @@ export const notifications = readModelTable({
     // Milliseconds since the epoch.
     notified_at: 'bigint not null',
     undone: 'boolean not null',
+    // A list with the kind `THREAD` leaves these rows out. The index sets them apart, because a thread can have any number.
+    is_channel_reply: 'boolean not null',
   },
   key: ['recipient', 'kind', 'actor', 'about'],
-  uniqueIndexes: { notifications_by_kind: '(recipient, kind, place)' },
+  uniqueIndexes: { notifications_by_kind: '(recipient, kind, is_channel_reply, place)' },
   indexes: {
     notifications_about: '(about)',
     notifications_undone: '(actor) where undone',
@@ -43,15 +51,11 @@ export const notifications = readModelTable({
   },
   addedBy: {
     UserFollowed: ({ followeeId, originalTime }, { user, time }) =>
-      originalTime === undefined && !isChannelId(followeeId)
-        ? { notified_at: time, undone: false, ...keyOf(followeeId, 'FOLLOW', user, user) }
-        : [],
+      originalTime === undefined && !isChannelId(followeeId) ? { ...addedAt(time), ...keyOf(followeeId, 'FOLLOW', user, user) } : [],
     PostLiked: ({ postId, authorId, originalTime }, { user, time }) =>
-      authorId === user || originalTime !== undefined ? [] : { notified_at: time, undone: false, ...keyOf(authorId, 'LIKE', user, postId) },
+      authorId === user || originalTime !== undefined ? [] : { ...addedAt(time), ...keyOf(authorId, 'LIKE', user, postId) },
     PostReposted: ({ postId, authorId, originalTime }, { user, time }) =>
-      authorId === user || originalTime !== undefined
-        ? []
-        : { notified_at: time, undone: false, ...keyOf(authorId, 'REPOST', user, postId) },
+      authorId === user || originalTime !== undefined ? [] : { ...addedAt(time), ...keyOf(authorId, 'REPOST', user, postId) },
     PostCreated: rowsIfPostHas(['parent', 'quote'], (event, { user, time }) => {
       if (isSilent(event)) return [];
       const { postId, inReplyTo, details } = event;
@@ -60,7 +64,10 @@ export const notifications = readModelTable({
       if (details?.quote) kinds.set(details.quote.authorId, 'QUOTE');
       if (inReplyTo) kinds.set(inReplyTo.authorId, 'REPLY');
       kinds.delete(user);
-      return [...kinds].map(([recipient, kind]) => ({ notified_at: time, undone: false, ...keyOf(recipient, kind, user, postId) }));
+      return [...kinds].map(([recipient, kind]) => ({
+        ...addedAt(time, kind !== 'QUOTE' && details?.channel !== undefined),
+        ...keyOf(recipient, kind, user, postId),
+      }));
     }),
   },
   // A like or repost that is recorded after the post's deletion notifies nobody.

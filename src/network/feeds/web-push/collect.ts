@@ -5,7 +5,16 @@ import { limits } from '../../../config/limits.ts';
 import { turnsOnNotifications } from '../../graph/follow-options/events.ts';
 import type { CreateSteps } from '../../model/jobs/log-consumer.ts';
 import type { JobServices } from '../../model/jobs/job.ts';
-import { causesIn, findRecipients, needsReadModel, type Candidate, type Cause, type Reason } from '../notifications/recipients.ts';
+import { findNotifications } from '../notifications/queries.ts';
+import {
+  causesIn,
+  findRecipients,
+  needsReadModel,
+  notifiesThread,
+  type Candidate,
+  type Cause,
+  type Reason,
+} from '../notifications/recipients.ts';
 
 /** The checkpoint does not advance while there are no subscriptions, so the first subscription moves it to the end of the log. */
 export async function beginCollecting(database: Queryable, tail: Position | undefined): Promise<void> {
@@ -21,7 +30,7 @@ export async function beginCollecting(database: Queryable, tail: Position | unde
  * Browsers are not alerted to reactions and updates. Only the product knows how to word the notification of a record. Notifications
  * about channels go to the browsers that have asked for them.
  */
-const devicesByReason: Readonly<Record<Reason, 'all' | 'apps' | 'channels' | 'none'>> = {
+const devicesByReason: Readonly<Record<Reason, 'all' | 'apps' | 'channels' | 'threads' | 'none'>> = {
   addressed: 'all',
   message: 'all',
   follow: 'all',
@@ -31,7 +40,11 @@ const devicesByReason: Readonly<Record<Reason, 'all' | 'apps' | 'channels' | 'no
   backdated: 'none',
   record: 'none',
   channel: 'channels',
+  thread: 'threads',
 };
+
+/** Keeps each statement short. */
+const followersAtOnce = 500;
 
 const hasDevice = (user: string): string =>
   `exists (select from starling.sessions join starling.push_subscriptions using (token_hash) where sessions.user_id = ${user})`;
@@ -44,10 +57,15 @@ export const steps: CreateSteps<readonly Candidate[]> = (services) => {
     after: [],
     resume: async () => ((await hasSubscriptions(database)) ? 'at-checkpoint' : 'paused'),
     async collect(commits) {
-      const causes = causesIn(log.id, commits).filter(({ time }) => time > clock.now() - pushTtlSeconds * 1_000);
+      const causes = causesIn(log.id, commits)
+        .filter(({ time }) => time > clock.now() - pushTtlSeconds * 1_000)
+        .map((cause) => ({ ...cause, groupThreads: true }));
       await waitForRecipients(services, causes);
       const candidates = await findRecipients(services, causes, { where: hasDevice });
-      return candidates.filter(({ reason }) => devicesByReason[reason] !== 'none');
+      return omitQuietThreads(
+        services,
+        candidates.filter(({ reason }) => devicesByReason[reason] !== 'none'),
+      );
     },
     async save(db, candidates) {
       if (candidates.length === 0) return;
@@ -56,7 +74,8 @@ export const steps: CreateSteps<readonly Candidate[]> = (services) => {
         text: `insert into starling.pushes (token_hash, place)
           select token_hash, notified.place from unnest($1::uuid[], $2::bigint[], $3::text[]) as notified (user_id, place, devices)
           join starling.sessions using (user_id) join starling.push_subscriptions using (token_hash)
-          where case devices when 'apps' then subscription ? 'app' when 'channels' then subscription @> '{"channels":true}' else true end
+          where case devices when 'apps' then subscription ? 'app' when 'channels' then subscription @> '{"channels":true}'
+            when 'threads' then subscription @> '{"threads":true,"answers":true}' else true end
           order by notified.place for key share of push_subscriptions`,
         values: [
           plainArray(candidates.map(({ recipient }) => recipient)),
@@ -71,10 +90,26 @@ export const steps: CreateSteps<readonly Candidate[]> = (services) => {
   };
 };
 
-/** For a new post, the read model only needs the requests to be notified. It must have each of them before the checkpoint passes it. */
+/** Most replies in a busy thread alert nobody, and would only fill the queue. */
+async function omitQuietThreads({ database, log }: JobServices, candidates: readonly Candidate[]): Promise<Candidate[]> {
+  const quiet = new Set<Candidate>();
+  const followers = candidates.filter(({ reason }) => reason === 'thread');
+  for (let start = 0; start < followers.length; start += followersAtOnce) {
+    const part = followers.slice(start, start + followersAtOnce);
+    const keys = part.map(({ recipient, cause }) => ({ recipient, position: cause.position, groupThreads: true }));
+    const { notifications } = await findNotifications(database, log.id, keys);
+    for (const [index, found] of notifications.entries()) if (found === null || found.isQuiet) quiet.add(part[index]!);
+  }
+  return candidates.filter((candidate) => !quiet.has(candidate));
+}
+
+/**
+ * For a post that is not a reply, the read model only needs the requests to be notified. It must have each of them before the checkpoint
+ * passes it.
+ */
 async function waitForRecipients({ caughtUp }: JobServices, causes: readonly Cause[]): Promise<void> {
   const last = causes.findLast(
-    (cause) => turnsOnNotifications(cause.event) || (cause.event.type !== 'PostCreated' && needsReadModel(cause)),
+    (cause) => turnsOnNotifications(cause.event) || notifiesThread(cause) || (cause.event.type !== 'PostCreated' && needsReadModel(cause)),
   );
   if (last && !(await caughtUp.waitFor(['network'], last.position, limits.caughtUpTimeoutMs, true)))
     throw new Error('the read model is behind');

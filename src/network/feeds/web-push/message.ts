@@ -9,6 +9,7 @@ import { findNotificationWarning } from '../../graph/filters/queries.ts';
 import type { PostRow } from '../../model/rows/post-row.ts';
 import type { PushMessage } from '../../model/ports/push-notifier.ts';
 import { countNotifications, findNotifications } from '../notifications/queries.ts';
+import { isUnread, type NotificationRow } from '../notifications/notification.ts';
 import type { ReadMarkers } from '../notifications/read-markers.ts';
 import { describeChannelNotification } from '../notifications/of-channels/message.ts';
 import type { Subscription } from './subscriptions.ts';
@@ -33,15 +34,16 @@ const [titleCodePointsMax, bodyCodePointsMax] = [120, 300];
 export async function buildPushMessage(
   { database, readMarkers, numericIds }: Reads,
   key: { readonly recipient: UserId; readonly position: Position },
-  { mentions, answers, channels }: Pick<Subscription, 'mentions' | 'answers' | 'channels'>,
+  { mentions, answers, channels, threads }: Pick<Subscription, 'mentions' | 'answers' | 'channels' | 'threads'>,
   t: Translate,
 ): Promise<PushMessage | undefined> {
   const { recipient } = key;
-  const [notification] = (await findNotifications(database, key.position.logId, [key])).notifications;
+  const [notification] = (await findNotifications(database, key.position.logId, [{ ...key, groupThreads: threads }])).notifications;
   const countUnread = async () =>
     countNotifications(database, recipient, await readMarkers.find(recipient), unreadMax, {
       includeChannels: channels,
       includeModeration: channels,
+      groupThreads: threads,
     });
   const aboutChannel = notification && channels && describeChannelNotification(notification, t);
   if (aboutChannel)
@@ -58,16 +60,28 @@ export async function buildPushMessage(
   if (!notification?.postId || notification.kind === 'POST_RESTORED') return undefined;
   const { kind } = notification;
   if (kind !== 'POST' && !(kind === 'MENTION' || kind === 'QUOTE' ? mentions : answers)) return undefined;
-  const [post] = await findPosts(database, key.position.logId, [{ id: notification.postId, viewer: recipient }]);
+  if (kind === 'THREAD' && (notification.isQuiet || !isUnread(notification))) return undefined;
+  const described = await describePostNotification({ database, numericIds }, notification, t);
+  if (described === undefined) return undefined;
+  const { post, ...message } = described;
+  const [thread = post.id] = await findThreadIds(database, [post.id]);
+  return { ...message, tag: thread, unread: await countUnread() };
+}
+
+/** The text for Web Push and email about a mention, a reply, a quote or a new post. Undefined if the post is no longer visible. */
+export async function describePostNotification(
+  { database, numericIds }: Pick<Reads, 'database' | 'numericIds'>,
+  { kind, recipient, position, postId }: NotificationRow,
+  t: Translate,
+): Promise<(Pick<PushMessage, 'title' | 'body' | 'path'> & { readonly post: PostRow }) | undefined> {
+  const [post] = await findPosts(database, position.logId, [{ id: postId!, viewer: recipient }]);
   if (!post) return undefined;
   const { name, handle } = post.author;
-  const [thread = post.id] = await findThreadIds(database, [post.id]);
   return {
     title: t(kind in titles ? titles[kind as keyof typeof titles] : 'push.reply', { name }),
     body: notificationBody(post, await findNotificationWarning(database, recipient, post), t),
     path: `@${handle}/${numericIds.format(post.position)}`,
-    tag: thread,
-    unread: await countUnread(),
+    post,
   };
 }
 

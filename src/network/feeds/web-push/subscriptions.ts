@@ -10,6 +10,8 @@ export interface Subscription {
   readonly messages: boolean;
   /** Absent in a subscription from an earlier release. */
   readonly channels?: boolean;
+  /** Likewise. */
+  readonly threads?: boolean;
   readonly language: Language;
   /** The site's public URL, as the device sees it. */
   readonly site: string;

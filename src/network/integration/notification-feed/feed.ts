@@ -35,6 +35,8 @@ export interface NotificationPage {
   readonly hasMore: boolean;
 }
 
+type Wanted = Pick<NotificationQuery, 'limit' | 'groupThreads'>;
+
 interface Step {
   readonly notifications: NotificationPage['notifications'];
   readonly reached: Stop;
@@ -59,6 +61,7 @@ export class NotificationFeed {
   async read({ after, limit, waitMs, signal, ...inclusions }: NotificationQuery): Promise<NotificationPage> {
     const { log, clock, caughtUp } = this.#ports;
     const kinds = new Set(['MESSAGE', ...selectedKinds({ ...inclusions, includeRecords: true })]);
+    const { groupThreads } = inclusions;
     const deadline = clock.monotonicMs() + waitMs;
     let reached = await this.#cursors.resolve(after ?? undefined);
     const scanEnd = commitNumberOf(reached) + limits.feedScanCommitsMax;
@@ -71,7 +74,7 @@ export class NotificationFeed {
     for (let steps = 0; notifications.length < limit && commitNumberOf(reached) < scanEnd && !signal.aborted;) {
       const timeoutMs = hasMore() ? limits.feedReadTimeoutMs : deadline - clock.monotonicMs();
       if (hasMore() ? ++steps > stepsMax : notifications.length > 0 || timeoutMs <= 0) break;
-      const step = await this.#step(reached, limit - notifications.length, timeoutMs, signal);
+      const step = await this.#step(reached, { limit: limit - notifications.length, groupThreads }, timeoutMs, signal);
       if (step === undefined && hasMore() && !signal.aborted) throw new LogUnavailable('the event log is not delivering commits');
       notifications.push(...(step?.notifications.filter(({ kind }) => kinds.has(kind)) ?? []));
       reached = step?.reached ?? reached;
@@ -84,13 +87,13 @@ export class NotificationFeed {
   }
 
   /** Returns undefined if no commit arrived in time. */
-  async #step(from: Stop, limit: number, timeoutMs: number, signal: AbortSignal): Promise<Step | undefined> {
-    if (!isAtEndOfCommit(from)) return this.#examine([from.commit!], from, limit);
+  async #step(from: Stop, wanted: Wanted, timeoutMs: number, signal: AbortSignal): Promise<Step | undefined> {
+    if (!isAtEndOfCommit(from)) return this.#examine([from.commit!], from, wanted);
     const reader = this.#readers.acquire(commitNumberOf(from));
     try {
       const commits = await reader.peek(timeoutMs, signal);
       if (commits.length === 0) return undefined;
-      const step = await this.#examine(commits, from, limit);
+      const step = await this.#examine(commits, from, wanted);
       reader.skipTo(commitNumberOf(step.reached));
       return step;
     } finally {
@@ -99,11 +102,12 @@ export class NotificationFeed {
   }
 
   /** Examines up to `limit` candidates after `from`. */
-  async #examine(commits: readonly RecordedCommit[], from: Stop, limit: number): Promise<Step> {
+  async #examine(commits: readonly RecordedCommit[], from: Stop, { limit, groupThreads }: Wanted): Promise<Step> {
     const { log, database, caughtUp } = this.#ports;
     const { id: logId, namespace } = log;
     const firstIndex = from.recipient ? from.index : from.index + 1;
     const causes = causesIn(logId, commits)
+      .map((cause) => ({ ...cause, groupThreads }))
       .filter(({ position }) => position.commit > commitNumberOf(from) || position.index >= firstIndex)
       .filter((cause) => needsReadModel(cause) || namedRecipients(cause, namespace)[1].length > 0);
     await waitForPosition({ logId, caughtUp }, ['network'], causes.at(-1)?.position);

@@ -112,7 +112,7 @@ async function loadNotifications({ database, numericIds }: ItemPorts, candidates
   const found = new Map<Candidate, Found | undefined>();
   const last = candidates.at(-1)?.cause.position;
   if (last === undefined) return found;
-  const keys = candidates.map(({ recipient, cause }) => ({ recipient, position: cause.position }));
+  const keys = candidates.map(({ recipient, cause }) => ({ recipient, position: cause.position, groupThreads: cause.groupThreads }));
   const { position, notifications } = await findNotifications(database, last.logId, keys);
   // The read model can briefly move backwards when a replay replaces its tables.
   if (position === null || comparePositions(position, last) < 0) throw apiError('NOT_CAUGHT_UP');

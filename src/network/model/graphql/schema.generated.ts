@@ -58,7 +58,7 @@ export type MemberState = 'ACTIVE' | 'LIMITED' | 'SUSPENDED';
 
 export type NotificationFilter = 'MENTIONS' | 'STRANGERS';
 
-export type NotificationKind = 'FOLLOW' | 'FOLLOW_REQUEST' | 'MENTION' | 'REPLY' | 'CONVERSATION' | 'REPOST' | 'LIKE' | 'QUOTE' | 'EDIT' | 'POLL' | 'POST' | 'RECORD' | 'CHANNEL_INVITATION' | 'CHANNEL_INVITATION_ACCEPTED' | 'CHANNEL_INVITATION_DECLINED' | 'CHANNEL_REQUEST' | 'CHANNEL_REQUEST_APPROVED' | 'CHANNEL_REQUEST_DECLINED' | 'CHANNEL_POST_REMOVED' | 'POST_RESTORED' | 'OWNERSHIP_TRANSFERRED' | 'JOINED_BY_LINK';
+export type NotificationKind = 'FOLLOW' | 'FOLLOW_REQUEST' | 'MENTION' | 'REPLY' | 'CONVERSATION' | 'REPOST' | 'LIKE' | 'QUOTE' | 'EDIT' | 'POLL' | 'POST' | 'THREAD' | 'RECORD' | 'CHANNEL_INVITATION' | 'CHANNEL_INVITATION_ACCEPTED' | 'CHANNEL_INVITATION_DECLINED' | 'CHANNEL_REQUEST' | 'CHANNEL_REQUEST_APPROVED' | 'CHANNEL_REQUEST_DECLINED' | 'CHANNEL_POST_REMOVED' | 'POST_RESTORED' | 'OWNERSHIP_TRANSFERRED' | 'JOINED_BY_LINK';
 
 export type PlaybackType = 'VIDEO' | 'AUDIO';
 
@@ -498,7 +498,7 @@ export interface MakeNoteInput {
 
 export interface MarkChannelReadInput {
   readonly id: string;
-  readonly upTo: string;
+  readonly upTo?: string | null;
 }
 
 export interface MediaInput {
@@ -857,6 +857,7 @@ export interface WebPushInput {
   readonly answers: boolean;
   readonly messages: boolean;
   readonly channels: boolean;
+  readonly threads: boolean;
   readonly language?: string | null;
 }
 
@@ -1061,6 +1062,7 @@ export interface ObjectTypes {
     readonly latestPost?: Source<'Post'> | null;
     readonly oldestUnreadPostId?: string | null;
     readonly unreadCount: number;
+    readonly unreadThreads: ReadonlyArray<Source<'ThreadActivity'>>;
   };
   ChannelActivityChange: {
     readonly channel?: Source<'Channel'> | null;
@@ -1554,6 +1556,9 @@ export interface ObjectTypes {
   MarkNotificationReadPayload: {
     readonly userErrors: ReadonlyArray<Source<'UserError'>>;
   };
+  MarkReadPayload: {
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
   Media: {
     readonly animated: boolean;
     readonly blurhash: string;
@@ -1720,6 +1725,7 @@ export interface ObjectTypes {
     readonly ensureUser: Source<'ExternalUserPayload'>;
     readonly follow: Source<'FollowPayload'>;
     readonly followTag: Source<'FollowTagPayload'>;
+    readonly followThread: Source<'PostPayload'>;
     readonly giveResetLink: Source<'GiveResetLinkPayload'>;
     readonly hideAnswer: Source<'PostPayload'>;
     readonly hideAnswersOf: Source<'HideAnswersPayload'>;
@@ -1747,10 +1753,12 @@ export interface ObjectTypes {
     readonly makeLoginLink: Source<'LoginLinkPayload'>;
     readonly makeNote: Source<'ModerationPayload'>;
     readonly makeRecoveryCode: Source<'RecoveryCodePayload'>;
+    readonly markAllChannelsRead: Source<'MarkReadPayload'>;
     readonly markChannelRead: Source<'ChannelPayload'>;
     readonly markConversationRead: Source<'ConversationPayload'>;
     readonly markNotificationRead: Source<'MarkNotificationReadPayload'>;
     readonly markNotificationsRead: Source<'LogoutPayload'>;
+    readonly markPostsRead: Source<'MarkReadPayload'>;
     readonly markStandingRead: Source<'ModerationPayload'>;
     readonly moveAccount: Source<'MovePayload'>;
     readonly mute: Source<'MutePayload'>;
@@ -1830,6 +1838,7 @@ export interface ObjectTypes {
     readonly undoRepost: Source<'RepostPayload'>;
     readonly unfollow: Source<'FollowPayload'>;
     readonly unfollowTag: Source<'FollowTagPayload'>;
+    readonly unfollowThread: Source<'PostPayload'>;
     readonly unhideAnswer: Source<'PostPayload'>;
     readonly unlike: Source<'LikePayload'>;
     readonly unlikeMessage: Source<'MessagePayload'>;
@@ -1993,6 +2002,7 @@ export interface ObjectTypes {
     readonly sensitive: boolean;
     readonly text: string;
     readonly thread: ReadonlyArray<Source<'Post'>>;
+    readonly threadActivity?: Source<'ThreadActivity'> | null;
     readonly threadId: string;
     readonly threadLocked: boolean;
     readonly to: ReadonlyArray<Source<'User'>>;
@@ -2003,6 +2013,7 @@ export interface ObjectTypes {
     readonly viewerCanLockThread: boolean;
     readonly viewerCanQuote: boolean;
     readonly viewerFilters: ReadonlyArray<Source<'FilterMatch'>>;
+    readonly viewerFollowsThread: boolean;
     readonly viewerForbiddenInteractions: ReadonlyArray<Interaction>;
     readonly viewerInThread: boolean;
     readonly viewerLeftThread: boolean;
@@ -2476,6 +2487,14 @@ export interface ObjectTypes {
     readonly viewerMutes: boolean;
     readonly viewerRequested: boolean;
   };
+  ThreadActivity: {
+    readonly firstPost?: Source<'Post'> | null;
+    readonly firstUnreadReply?: Source<'Post'> | null;
+    readonly isUnread: boolean;
+    readonly replyCount: number;
+    readonly threadId: string;
+    readonly unreadReplyIds: ReadonlyArray<string>;
+  };
   ThreadChange: {
     readonly line?: Source<'ThreadLine'> | null;
     readonly position: Position;
@@ -2681,6 +2700,9 @@ export interface FieldArguments {
   };
   'Channel.rolesOf': {
     readonly users: ReadonlyArray<string>;
+  };
+  'ChannelActivity.unreadCount': {
+    readonly includeReplies: boolean | null;
   };
   'Conversation.messages': {
     readonly first?: number | null;
@@ -2903,6 +2925,9 @@ export interface FieldArguments {
   'Mutation.followTag': {
     readonly input: FollowTagInput;
   };
+  'Mutation.followThread': {
+    readonly input: ThreadInput;
+  };
   'Mutation.giveResetLink': {
     readonly input: GiveResetLinkInput;
   };
@@ -2984,6 +3009,9 @@ export interface FieldArguments {
   };
   'Mutation.markNotificationsRead': {
     readonly upTo: string;
+  };
+  'Mutation.markPostsRead': {
+    readonly ids: ReadonlyArray<string>;
   };
   'Mutation.markStandingRead': {
     readonly includeChannels: boolean | null;
@@ -3222,6 +3250,9 @@ export interface FieldArguments {
   'Mutation.unfollowTag': {
     readonly input: FollowTagInput;
   };
+  'Mutation.unfollowThread': {
+    readonly input: ThreadInput;
+  };
   'Mutation.unhideAnswer': {
     readonly input: ThreadInput;
   };
@@ -3292,6 +3323,9 @@ export interface FieldArguments {
   'Post.thread': {
     readonly first: number | null;
     readonly skip: number | null;
+  };
+  'Post.threadActivity': {
+    readonly onlyInChannels: boolean | null;
   };
   'PostConnection.grouped': {
     readonly publicOnly: boolean | null;
@@ -3471,6 +3505,7 @@ export interface FieldArguments {
     readonly includeRecords: boolean | null;
     readonly includeChannels: boolean | null;
     readonly includeModeration: boolean | null;
+    readonly groupThreads: boolean | null;
   };
   'Query.ownChannelPosts': {
     readonly first?: number | null;
@@ -3600,6 +3635,7 @@ export interface FieldArguments {
     readonly includeRecords: boolean | null;
     readonly includeChannels: boolean | null;
     readonly includeModeration: boolean | null;
+    readonly groupThreads: boolean | null;
   };
   'Query.unreadStanding': {
     readonly includeChannels: boolean | null;
@@ -3619,6 +3655,7 @@ export interface FieldArguments {
     readonly includeRecords: boolean | null;
     readonly includeChannels: boolean | null;
     readonly includeModeration: boolean | null;
+    readonly groupThreads: boolean | null;
   };
   'StandingChange.unread': {
     readonly includeChannels: boolean | null;
@@ -3662,6 +3699,7 @@ export interface FieldArguments {
     readonly includeRecords: boolean | null;
     readonly includeChannels: boolean | null;
     readonly includeModeration: boolean | null;
+    readonly groupThreads: boolean | null;
   };
   'Subscription.postChanges': {
     readonly ids?: ReadonlyArray<string> | null;

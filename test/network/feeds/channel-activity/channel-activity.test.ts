@@ -68,9 +68,9 @@ test('a post is unread on every device until one of them reads it', { tags: 'jou
 });
 
 test('own posts, replies and deleted posts are not unread, but a reply is activity', async () => {
-  const { ann, ben, post, activity, act } = await open();
+  const { manager, ann, ben, post, activity, act } = await open();
   const own = await post(ann, 'own');
-  await ben.post('reply', { inReplyTo: own.id });
+  await manager.post('reply', { inReplyTo: own.id });
   const deleted = await post(ben, 'deleted');
   await ben.act('deletePost', `id: "${deleted.id}"`);
   expect(await activity(ann)).toEqual([0, 'reply']);

@@ -39,7 +39,7 @@ test('emails each unread thread once, to the members who asked for it', async ()
   await post(manager, `@${ann.handle} two`);
   await post(manager, 'the butler did it', { contentWarning: 'Spoiler' });
   const mails = await deliver(ann);
-  expect(quotesIn(mails)).toEqual([[`@${ann.handle} two`, 'one']]);
+  expect(quotesIn(mails)).toEqual([[`@${ann.handle} two`, 'a reply', 'one']]);
   expect(mails[0]!.text).toContain(`${manager.handle} posted in the channel “The <Committee>”\nThe post has a content warning: Spoiler`);
   expect(mails[0]!.parsed.html).not.toMatch(/butler|<Committee>/);
   expect(await deliver(ben)).toEqual([]);
@@ -48,6 +48,20 @@ test('emails each unread thread once, to the members who asked for it', async ()
   await post(manager, `@${ben.handle} four`);
   expect(quotesIn(await deliver(ann))).toEqual([[`@${ben.handle} four`, 'three']]);
   expect(quotesIn(await deliver(ben))).toEqual([[`@${ben.handle} four`]]);
+});
+
+test('emails the first unread replies of a thread, and one reply to a member who only follows it', async () => {
+  const { manager, ann, ben, post } = await openClub('INVITATION');
+  const thread = await post(ben, 'agenda');
+  await subscribe(ann);
+  await subscribe(ben, '');
+  const read = await manager.post('read', { inReplyTo: thread.id });
+  await ann.act('like', `id: "${read.id}"`);
+  for (const text of ['We vote tonight', 'two', 'three', 'four', 'five']) await manager.post(text, { inReplyTo: thread.id });
+  const mails = await deliver(ann);
+  expect(quotesIn(mails)).toEqual([['three', 'two', 'We vote tonight']]);
+  expect(mails[0]!.text).toContain(`${manager.handle} replied in the channel “The <Committee>”`);
+  expect(quotesIn(await deliver(ben))).toEqual([['five']]);
 });
 
 test('a post writes nothing for a member who is already waiting for an email', async () => {

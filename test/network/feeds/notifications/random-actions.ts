@@ -130,6 +130,7 @@ export function randomActions(
     [7, () => on(oneOf(['like', 'like', 'unlike']), recentPost())],
     [7, () => on(oneOf(['repost', 'repost', 'undoRepost']), publicPost())],
     [2, () => on(oneOf(['leaveThread', 'leaveThread', 'rejoinThread']), recentPost())],
+    [6, () => on(oneOf(['followThread', 'followThread', 'followThread', 'unfollowThread']), recentPost())],
     [3, (reply = recentPost()) => on(oneOf(['hideAnswer', 'hideAnswer', 'unhideAnswer']), reply, reply.parent?.by)],
     [1, (first = recentPost()) => on('setWhoMayAnswer', first, first.by, `whoMayAnswer: ${oneOf(['MENTIONED', 'FOLLOWED', 'EVERYBODY'])}`)],
     [16, () => toward('follow')],

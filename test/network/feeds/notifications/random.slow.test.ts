@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest';
 import type { UserId } from '../../../../src/events/ids.ts';
-import { startOfLog } from '../../../../src/gateway/connections.ts';
+import { positionParameter, startOfLog, unpackPosition } from '../../../../src/gateway/connections.ts';
 import type { NotificationFilter } from '../../../../src/network/feeds/notifications/filter.ts';
 import { groupOf } from '../../../../src/network/feeds/notifications/group.ts';
 import {
   everyInclusion,
   isCommonKind,
+  isUnread,
   selectedKinds,
   type NotificationRow,
 } from '../../../../src/network/feeds/notifications/notification.ts';
@@ -17,15 +18,17 @@ import type { PageRange } from '../../../../src/projections/pages.ts';
 import { directWrites } from '../../../support/direct-writes.ts';
 import { quietOperation, useModeratedSite, type Member } from '../../../support/moderated-site.ts';
 import { seed } from '../../../support/seeds.ts';
+import { live } from '../../../../src/network/model/sql/live-schema.ts';
 import { serverKey } from '../../../support/server-api.ts';
 import { gql } from '../../../support/graphql-client.ts';
 import { eventually } from '../../../support/wait-for.ts';
 import { isDeletionInProgress } from '../../../../src/network/feeds/timelines/hydration/queries.ts';
 import { randomActions } from './random-actions.ts';
 
+const ungrouped = { ...everyInclusion, groupThreads: false };
 const operations = Number(process.env['STARLING_OPERATIONS'] ?? 700);
 const operationsPerCheck = 100;
-const allKinds = selectedKinds(everyInclusion);
+const allKinds = selectedKinds(ungrouped);
 
 const { site, join, decide } = useModeratedSite({ serverKeys: serverKey });
 const random = seededRandom(seed);
@@ -41,10 +44,12 @@ test(
     while (users.length < 6) users.push(await join());
     const act = randomActions(system, users, random, (user, isLimited) => decide(site.mod, user, isLimited ? 'LIMIT' : 'UNLIMIT'));
     const seen = new Set<string>();
+    let threadCount = 0;
     async function checkEveryone(): Promise<void> {
       await system.caughtUp();
       const ids = users.map(({ handle }) => idOf(handle));
       for (const id of ids) for (const { kind } of await checkLists(id)) seen.add(kind);
+      for (const id of ids) threadCount += await checkThreads(id);
       await checkSharedStatement(ids);
     }
 
@@ -60,6 +65,7 @@ test(
 
     // Some seeds miss one of the rarest kinds.
     expect(seen.size).toBeGreaterThanOrEqual(allKinds.length - 3);
+    expect(threadCount).toBeGreaterThan(0);
     const replayed = await system.runOperation({ job: 'replay', arguments: {} }, quietOperation);
     expect(replayed).toMatchObject({ projections: [{ outcome: 'equal' }, { outcome: 'equal' }, { outcome: 'equal' }] });
     await checkEveryone();
@@ -80,21 +86,21 @@ async function checkLists(recipient: UserId): Promise<readonly NotificationRow[]
     return page;
   }
   const readWhole = async (filter: NotificationFilter) => (await read({ take: 'first', count: 10_000 }, filter)).rows;
-  const everything = { ...everyInclusion, includesStrangers: true };
-  const [all, ordinary] = [await readWhole(everything), await readWhole(everyInclusion)];
+  const everything = { ...ungrouped, includesStrangers: true };
+  const [all, ordinary] = [await readWhole(everything), await readWhole(ungrouped)];
   if (all.length === 0) return all;
   expect(new Set(all.map(({ position }) => `${position.commit} ${position.index}`)).size, 'one notification per event').toBe(all.length);
 
   const kinds = allKinds.filter(() => random.float() < 0.3);
   const { actor, position } = oneOf(all);
-  const groups = all.flatMap((row) => (random.float() < 0.3 && groupOf(row, everyInclusion)) || []);
+  const groups = all.flatMap((row) => (random.float() < 0.3 && groupOf(row, ungrouped)) || []);
   const cases: readonly (readonly [NotificationFilter, readonly NotificationRow[]])[] = [
-    [everyInclusion, ordinary],
+    [ungrouped, ordinary],
     [{ ...everything, kinds }, all.filter(({ kind }) => kinds.includes(kind))],
     [{ includesStrangers: true, actorId: actor.id }, all.filter((row) => row.actor.id === actor.id && isCommonKind(row.kind))],
     [
       { ...everything, except: [{ position }, ...groups.map((group) => ({ group }))] },
-      all.filter((row) => row.position !== position && !groups.includes(groupOf(row, everyInclusion)!)),
+      all.filter((row) => row.position !== position && !groups.includes(groupOf(row, ungrouped)!)),
     ],
   ];
   for (const [filter, expected] of cases) {
@@ -109,8 +115,36 @@ async function checkLists(recipient: UserId): Promise<readonly NotificationRow[]
   const found = (await findNotifications(database, logId, keys)).notifications;
   expect(found.filter((row) => row !== null)).toEqual(ordinary);
   const unread = { upTo: startOfLog(logId), singles: [] };
-  expect(await countNotifications(database, recipient, unread, 30, everyInclusion)).toBe(Math.min(ordinary.length, 30));
+  expect(await countNotifications(database, recipient, unread, 30, ungrouped)).toBe(Math.min(ordinary.length, 30));
   return all;
+}
+
+/** Compares the list that has `THREAD` with the notifications of single replies. Returns the number of its threads. */
+async function checkThreads(recipient: UserId): Promise<number> {
+  const { database, logId } = site.system.services;
+  const read = (range: PageRange) => readNotifications(database, logId, recipient, range, everyInclusion);
+  const { rows } = await read({ take: 'first', count: 10_000 });
+  expect(new Set(rows.map(({ position }) => positionParameter(position))).size, 'one notification per position').toBe(rows.length);
+  for (const take of ['first', 'last'] as const) expect(await readInPages(read, take, oneOf([2, 5, 20]))).toEqual(rows);
+
+  const replies = await database.query<{ place: string; thread: string }>({
+    text: `select place, thread_id as thread from ${live}.replies
+      where thread_id in (select thread_id from ${live}.followed_threads where user_id = $1) order by place`,
+    values: [recipient],
+  });
+  const keys = replies.map(({ place }) => ({ recipient, position: unpackPosition(logId, place), groupThreads: true }));
+  const singles = (await findNotifications(database, logId, keys)).notifications;
+  const listed = new Map(rows.flatMap(({ thread, postId }) => (thread ? [[thread.id as string, postId] as const] : [])));
+  expect(listed.size, 'one notification per thread').toBe(rows.filter(({ thread }) => thread).length);
+  for (const thread of new Set(replies.map((reply) => reply.thread))) {
+    const ofThread = singles.filter((single, index) => single !== null && replies[index]!.thread === thread);
+    // A later mention or quote stands for the thread.
+    if (listed.has(thread) || ofThread.at(-1)?.thread)
+      expect(listed.get(thread)).toBe(ofThread.findLast((single) => single!.thread)?.postId);
+  }
+  const count = await countNotifications(database, recipient, { upTo: startOfLog(logId), singles: [] }, 10_000, everyInclusion);
+  expect(count).toBe(rows.filter((row) => isUnread(row)).length);
+  return listed.size;
 }
 
 /** Pages and counts that are requested at the same time get the same results as one by one. */

@@ -11,6 +11,7 @@ export type WebPushInput = {
   readonly mentions: boolean;
   readonly messages?: boolean;
   readonly p256dh: string;
+  readonly threads?: boolean;
 };
 
 export type WebPushKeyQuery = { readonly webPushKey: string };

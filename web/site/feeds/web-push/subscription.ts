@@ -21,7 +21,7 @@ export async function turnPushOn(kinds: PushKinds): Promise<void> {
   });
   if (requestToken !== token.peek()) return;
   const { endpoint = '', keys: { p256dh = '', auth = '' } = {} } = subscription.toJSON();
-  await mutateOnce(subscribeWebPushMutation, { input: { endpoint, p256dh, auth, ...kinds, language } });
+  await mutateOnce(subscribeWebPushMutation, { input: { endpoint, p256dh, auth, ...kinds, threads: true, language } });
   pushChoice.value = { token: requestToken, kinds };
 }
 

@@ -100,6 +100,8 @@ async function publish(context: Context, { command, draft, targetFailure }: Prep
   // For a retry, the actor returns the id of the original post.
   const { postId = command.postId } = outcome.accepted ? outcome : command;
   if (outcome.accepted) await requestPreview(context, postId, command, outcome.position);
+  if (outcome.accepted && command.inReplyTo && command.channel)
+    await context.services.markReadByReaction(context, { id: command.inReplyTo.postId, channel: command.channel });
   return toResult(outcome, 'text', { postId });
 }
 

@@ -39,7 +39,8 @@ export function rejoinThread(context: Context, input: PostActionInput): Promise<
   return changeThread(context, input, (postId) => ({ type: 'RejoinThread', postId }));
 }
 
-async function changeThread(
+/** Sends the viewer's command about the thread of the post `id`. */
+export async function changeThread(
   context: Context,
   { id, commandId }: PostActionInput,
   commandFor: (threadId: PostId) => Command,

@@ -10,12 +10,18 @@ import type { DeliveryEvent } from './delivery-event.ts';
 import type { RetryingReader } from '../log/retrying-reader.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import type { PostId } from '../../../model/values/post-id.ts';
+import type { NotificationKind } from '../../notifications/notification.ts';
 
 /**
  * A post that arrives later than this may have been deleted or hidden by events that are still unprocessed, so it is loaded from the read
  * model.
  */
 export const lateMs = 500;
+
+export interface NotifiedViewer {
+  readonly viewerId: UserId;
+  readonly kinds: readonly NotificationKind[];
+}
 
 type Ports = Pick<TimelinePorts, 'log' | 'readModel' | 'clock'>;
 
@@ -33,16 +39,26 @@ export class ItemLoader {
   async addNotifications(
     events: readonly DeliveryEvent[],
     enriched: readonly EnrichedEvent[],
-    subscribers: Iterable<UserId>,
+    subscribers: Iterable<NotifiedViewer>,
   ): Promise<void> {
-    const among = [...new Set(subscribers)];
+    const [plain, grouping] = [new Set<UserId>(), new Set<UserId>()];
+    for (const { viewerId, kinds } of subscribers) (kinds.includes('THREAD') ? grouping : plain).add(viewerId);
+    const among = [...new Set([...plain, ...grouping])];
     if (among.length === 0) return;
     const { log, readModel } = this.#ports;
-    const causes = enriched.map((each, index) => ({ ...each, event: each.request ?? each.event, items: events[index]!.items }));
+    const groupThreads = grouping.size > 0;
+    const causes = enriched.map((each, index) => ({
+      ...each,
+      event: each.request ?? each.event,
+      items: events[index]!.items,
+      groupThreads,
+    }));
     for (const { cause, recipient, reason } of await readModel.notificationRecipients(log.namespace, causes, among)) {
       const { event, user, position, items } = cause;
       const postId = 'postId' in event ? (event.postId as PostId) : null;
-      if (reason !== 'message') items.push(new NotificationItem(recipient, user, postId, position));
+      if (reason === 'message') continue;
+      if (plain.has(recipient) && reason !== 'thread') items.push(new NotificationItem(recipient, user, postId, position, false));
+      if (grouping.has(recipient)) items.push(new NotificationItem(recipient, user, postId, position, true));
     }
   }
 

@@ -16,20 +16,23 @@ export class NotificationItem implements FeedItem {
   /** Null for a follow. */
   readonly postId: PostId | null;
   readonly position: Position;
+  /** The same event can be another kind of notification for a subscriber who has asked for `THREAD`. */
+  readonly groupThreads: boolean;
   #row: NotificationRow | null | undefined;
   /** Counts invalidations, so that the result of an earlier query is ignored. */
   #changes = 0;
   #edge: MemoizedEdge<NotificationRow> | undefined;
 
-  constructor(recipient: UserId, actorId: UserId, postId: PostId | null, position: Position) {
+  constructor(recipient: UserId, actorId: UserId, postId: PostId | null, position: Position, groupThreads: boolean) {
+    this.groupThreads = groupThreads;
     this.recipient = recipient;
     this.actorId = actorId;
     this.postId = postId;
     this.position = position;
   }
 
-  static of(row: NotificationRow): NotificationItem {
-    const entry = new NotificationItem(row.recipient, row.actor.id, row.postId, row.position);
+  static of(row: NotificationRow, kinds: readonly NotificationKind[]): NotificationItem {
+    const entry = new NotificationItem(row.recipient, row.actor.id, row.postId, row.position, kinds.includes('THREAD'));
     entry.#row = row;
     return entry;
   }
@@ -45,7 +48,7 @@ export class NotificationItem implements FeedItem {
   /** Whether it is of a kind that the subscriber has not asked for. */
   isExcludedBy(kinds: readonly NotificationKind[]): boolean {
     const kind = this.#row?.kind;
-    return kind !== undefined && !kinds.includes(kind);
+    return this.groupThreads !== kinds.includes('THREAD') || (kind !== undefined && !kinds.includes(kind));
   }
 
   /** Call this before the query, and pass the row to the returned function. Null means that there is no notification. */

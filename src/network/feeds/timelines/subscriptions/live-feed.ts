@@ -20,7 +20,7 @@ import { toDeliveryEvents, type DeliveryEvent } from './delivery-event.ts';
 import { postChangeEventTypes } from '../../../content/edits/events.ts';
 import { PostWatchers } from '../../../content/edits/watchers.ts';
 import type { LiveUpdates, Watchers } from '../../../model/live/watchers.ts';
-import { ItemLoader } from './item-loader.ts';
+import { ItemLoader, type NotifiedViewer } from './item-loader.ts';
 import type { PublicFilter } from '../scope.ts';
 import { isChannelId } from '../../../model/values/channel.ts';
 
@@ -51,7 +51,7 @@ export class LiveFeed implements LiveUpdates {
   /** All open subscriptions, including those that are still catching up. */
   readonly #streams = new Set<LiveStream<FeedItem>>();
   /** The viewer of each of them that receives notifications. */
-  readonly #notifiedViewers = new Map<LiveStream<FeedItem>, UserId>();
+  readonly #notifiedViewers = new Map<LiveStream<FeedItem>, NotifiedViewer>();
   readonly #audiences = new Audiences();
   /** The number of open subscriptions of each feature. */
   readonly #watchers = new Map<Watchers, number>();
@@ -200,7 +200,7 @@ export class LiveFeed implements LiveUpdates {
       },
     });
     this.#streams.add(stream);
-    if (timeline.kind === 'notifications') this.#notifiedViewers.set(stream, timeline.viewerId);
+    if (timeline.kind === 'notifications') this.#notifiedViewers.set(stream, timeline);
     if (counts) this.#streamsWithCounts += 1;
     metrics.subscribers.inc({ field });
     this.#begin(timeline, stream, since).catch((error: unknown) => stream.fail(error instanceof Error ? error : new Error(String(error))));

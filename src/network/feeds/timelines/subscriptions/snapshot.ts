@@ -70,7 +70,7 @@ export async function readSnapshot(
         { take: 'last', count: limit + 1, before: after, isOneWay: true },
         { kinds: timeline.kinds },
       );
-      return { position, view: createView(viewerId, []), missed: rows.toReversed().map((row) => NotificationItem.of(row)) };
+      return { position, view: createView(viewerId, []), missed: rows.toReversed().map((row) => NotificationItem.of(row, timeline.kinds)) };
     }
   }
 }

@@ -7,7 +7,7 @@ export type FilterAction = 'BLUR' | 'HIDE' | 'WARN';
 
 export type FilterContext = 'ACCOUNT' | 'HOME' | 'NOTIFICATIONS' | 'PUBLIC' | 'THREAD';
 
-export type MarkChannelReadInput = { readonly id: string; readonly upTo: string };
+export type MarkChannelReadInput = { readonly id: string; readonly upTo?: string | null };
 
 export type JoinedChannel = ListedChannel & {
   readonly viewerOptions: { readonly hideFromHome: boolean } | null;

@@ -1,0 +1,93 @@
+import { limits } from '../../../config/limits.ts';
+import { latestReplyOf } from '../../content/thread-follows/latest-replies.ts';
+import { hasMutedThread, isHiddenReply } from '../../content/threads/rules.ts';
+import { hasMutedWord } from '../../graph/filters/queries.ts';
+import { live } from '../../model/sql/live-schema.ts';
+import { doesFollow, isHidden, isLimited, type UserSql } from '../../visibility/accounts-sql.ts';
+import { canBeNotifiedOf } from '../../visibility/sql.ts';
+import { isUnseen, seenIn, threadStart } from '../channel-activity/read-sql.ts';
+import { isImported } from './new-posts.ts';
+import { isMarkedSql, readMarkerSql } from './read-markers.ts';
+import type { Source } from './source.ts';
+import { isAlsoMention } from './stored.ts';
+import { wasNotifiedAt } from './table.ts';
+
+// A list has one notification for each followed thread. It stands at the position of the thread's latest reply, which an index can order,
+// and shows the latest reply that concerns the recipient. A reply that is their own, or is hidden from them, can therefore move it up, but
+// never makes it unread.
+//
+// Subscriptions, Web Push and the notification feed instead ask about one reply at a time.
+
+/** A condition on the reply `posts`. It includes the rules of rules-sql.ts, so that a hidden reply does not hide the one before it. */
+const concerns = (recipient: UserSql): string => `(not posts.history and not ${isImported} and not ${isHidden(recipient, 'posts.author_id')}
+  and (not ${isLimited('posts.author_id')} or posts.author_id = ${recipient} or ${doesFollow(recipient, 'posts.author_id')})
+  and ${canBeNotifiedOf(recipient, 'posts')} and not ${hasMutedWord(recipient, 'posts.id')} and not ${isHiddenReply('posts')}) is true`;
+
+/** Selects the newest reply in the row `thread` up to a position that meets the condition, and that came after the user began to follow. */
+const selectNewest = (upTo: string, condition: string): string => `
+  select post.* from (select post_id, place from ${live}.replies where thread_id = thread.id and place > thread.since and place <= ${upTo}
+      order by place desc limit ${limits.threadRepliesExaminedMax}) recent,
+    lateral (select * from ${live}.posts where posts.id = recent.post_id and ${condition} offset 0) post
+  order by recent.place desc limit 1`;
+
+/** Whether the recipient has read the reply in its thread, or marked its notification by itself. */
+const hasRead = (recipient: UserSql, reply: string): string => `(${isMarkedSql(recipient, `${reply}.place`)}
+  or (select not ${isUnseen(`${reply}.place`)} from ${seenIn(recipient, 'thread.id', threadStart(recipient, 'thread.id', `${reply}.channel_id`))}))`;
+
+/** The row `event` is the reply. One that notifies in another way stands for its thread. */
+function notifiesOtherwise(recipient: UserSql): string {
+  const asNewPost = `event.parent_author_id = event.actor and event.channel_id is null and exists (select from ${live}.follow_options where (follower, followee, option) = (${recipient}, event.actor, 'notify') and place < event.place)`;
+  return `(${isAlsoMention(recipient)} or ${wasNotifiedAt(recipient, 'event.place', 'true')} or ${asNewPost}) is true`;
+}
+
+/**
+ * `threads` selects `id`, `since` and `place`. `shown` selects the reply for the row `thread`. A thread without one keeps its row, because a
+ * source must fill its batch.
+ */
+function selectNotifications(recipient: UserSql, threads: string, shown: string, isQuiet = 'false'): string {
+  return `select thread.place, 'THREAD'::text as kind, reply.author_id as actor, reply.id as post_id, reply.created_at as notified_at,
+      reply.id is not null and (select not ${notifiesOtherwise(recipient)}
+        from (select reply.id as post_id, reply.author_id as actor, reply.place, reply.parent_author_id, reply.channel_id) event) as is_shown,
+      case when reply.id is not null then json_build_object('isQuiet', ${isQuiet},
+        'thread', json_build_object('id', thread.id, 'place', reply.place::text, 'isRead', ${hasRead(recipient, 'reply')})) end as about
+    from ${threads} thread left join lateral (select * from (${shown}) reply where not ${hasMutedThread(recipient, 'thread.id')} offset 0) reply on true`;
+}
+
+const followedBy = (recipient: UserSql): string => `${live}.followed_threads followed where followed.user_id = ${recipient}`;
+
+const isFromOthers = (recipient: UserSql): string => `posts.author_id <> ${recipient} and ${concerns(recipient)}`;
+
+/** For lists. */
+export const threadSource: Source = {
+  kinds: ['THREAD'],
+  hasRows: ({ recipient }) => `exists (select from ${followedBy(recipient)})`,
+  rows({ recipient, filter, nearest }) {
+    const selectThreads = (place: string) =>
+      `select thread_id as id, followed.place as since, ${place} as place from ${followedBy(recipient)}`;
+    const threads = nearest(`${nearest(`${selectThreads('latest_reply')} and latest_reply > 0`)}
+      union all select * from (${selectThreads(latestReplyOf('followed.thread_id'))} and latest_reply is null offset 0) crowded where place > since`);
+    const isWanted = `(${filter.excluded} ? ('THREAD-' || thread.id)) is not true`;
+    return selectNotifications(recipient, threads, selectNewest('thread.place', `${isWanted} and ${isFromOthers(recipient)}`));
+  },
+  isValid: () => 'event.is_shown',
+  details: () => 'event.about',
+};
+
+/** For one reply, at the position `wanted.place`. It is quiet while the recipient has yet to read the recent reply before it. */
+export const threadReplySource: Source = {
+  ...threadSource,
+  rows({ recipient }) {
+    const threads = `(select followed.thread_id as id, followed.place as since, posts.place, posts.id as post_id
+      from ${live}.posts join ${live}.replies on post_id = posts.id, ${followedBy(recipient)}
+        and followed.thread_id = replies.thread_id and posts.place = wanted.place and followed.place < posts.place offset 0)`;
+    const isQuiet = `(select earlier.author_id <> ${recipient} and earlier.created_at > reply.created_at - ${limits.threadAlertGapMs}
+        and earlier.place > ${readMarkerSql(recipient)} and not ${hasRead(recipient, 'earlier')}
+      from (${selectNewest('thread.place - 1', concerns(recipient))}) earlier) is true`;
+    return selectNotifications(
+      recipient,
+      threads,
+      `select * from ${live}.posts where id = thread.post_id and ${isFromOthers(recipient)}`,
+      isQuiet,
+    );
+  },
+};
