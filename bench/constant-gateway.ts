@@ -68,6 +68,7 @@ export async function startConstantGateway(node: Node): Promise<ConstantGateway>
     postWatchers: {} as never,
     threadWatchers: {} as never,
     channelWatchers: {} as never,
+    markReadByReaction: async () => undefined,
     postStateWatchers: {} as never,
     firstChannels: {} as never,
     hydration: {} as never,

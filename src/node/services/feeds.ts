@@ -21,6 +21,7 @@ type FeedsServices = TimelineServices &
     | 'readMarkers'
     | 'readWatchers'
     | 'channelWatchers'
+    | 'markReadByReaction'
     | 'postStateWatchers'
     | 'webPush'
     | 'pushNotifier'

@@ -149,6 +149,7 @@ export async function startSystem(
     postWatchers: {} as never,
     threadWatchers: {} as never,
     channelWatchers: {} as never,
+    markReadByReaction: async () => undefined,
     postStateWatchers: {} as never,
     firstChannels: { findDefaults: async () => [] } as never,
     hydration: timelines.timelinePages,

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { UserId } from '../../../../src/events/ids.ts';
-import { positionParameter, startOfLog, unpackPosition } from '../../../../src/gateway/connections.ts';
+import { positionParameter, unpackPosition } from '../../../../src/events/position.ts';
+import { startOfLog } from '../../../../src/gateway/connections.ts';
 import type { NotificationFilter } from '../../../../src/network/feeds/notifications/filter.ts';
 import { groupOf } from '../../../../src/network/feeds/notifications/group.ts';
 import {
