@@ -28,12 +28,12 @@ export const wantedPage = `(select asked.viewer as recipient,
 const filter: FilterSql = Object.fromEntries(pageParameters.map((name) => [name, `wanted.${name}`])) as Record<PageParameter, string>;
 
 /**
- * Selects the notifications of `wantedPage` that meet a condition on the row `event`, in order.
+ * Selects the notifications of `wantedPage`, in order.
  *
  * The candidates are merged before they are checked, so that the plan has each rule only once. The first batch has as many as the page.
  * PostgreSQL evaluates a recursive query on demand, so it reads another batch, twice as large, only while the rules leave the page short.
  */
-export function selectPage(order: Order, condition = 'true'): string {
+export function selectPage(order: Order): string {
   const [start, bounds] =
     order === 'desc'
       ? ['wanted.below', { below: 'previous.place', above: 'wanted.above' }]
@@ -46,7 +46,7 @@ export function selectPage(order: Order, condition = 'true'): string {
         select *, 2 * previous.size, row_number() over (rows current row) = previous.size
         from (${selectCandidates(batch)} ${firstRowsOf(batch)}) merged) next
       where previous.ends_batch)
-    select * from batches event where ${isShown(recipient, filter)} and ${condition} limit wanted.size`;
+    select * from batches event where ${isShown(recipient, filter)} limit wanted.size`;
 }
 
 /** Selects the notification of `wanted.recipient` at `wanted.place`, if there is one. */

@@ -37,14 +37,17 @@ const definePages = (order: Order) =>
 
 const selectPages = { first: definePages('desc'), last: definePages('asc') };
 
-/** A thread's notification can stand above the read marker although its reply is read. */
-const isUnreadThread = `not (details #>> '{thread,isRead}')::boolean and (details #>> '{thread,place}')::bigint > wanted.above`;
+/**
+ * A thread's notification can stand above the read marker although its reply is read. There can be any number of those, so only the newest
+ * notifications are examined.
+ */
+const isReadThread = `(details #>> '{thread,isRead}')::boolean or (details #>> '{thread,place}')::bigint <= wanted.above`;
 
 const selectCounts = sharedStatement<{ count: number; checks: number }, PageParameter>(
   'count-notifications',
   pageParameters,
-  `select count(*)::int as count, count(details -> 'filterCheck')::int as checks
-  from ${wantedPage}, lateral (${selectPage('asc', `(event.kind <> 'THREAD' or ${isUnreadThread})`)}) page`,
+  `select count(*) filter (where (${isReadThread}) is not true)::int as count, count(details -> 'filterCheck')::int as checks
+  from ${wantedPage}, lateral (${selectPage('desc')}) page`,
 );
 
 function pageValues(recipient: UserId, range: PageRange, size: number, filter: NotificationFilter) {
