@@ -59,6 +59,7 @@ import { searchTexts } from './catalogue/search.ts';
 import { sessionsTexts } from './catalogue/sessions.ts';
 import { settingsTexts } from './catalogue/settings.ts';
 import { setupTexts } from './catalogue/setup.ts';
+import { threadFollowTexts } from './catalogue/thread-follows.ts';
 import { threadsTexts } from './catalogue/threads.ts';
 import { timelinesTexts } from './catalogue/timelines.ts';
 import { trendsTexts } from './catalogue/trends.ts';
@@ -132,6 +133,7 @@ export const catalogue = {
   ...settingsTexts,
   ...setupTexts,
   ...threadsTexts,
+  ...threadFollowTexts,
   ...timelinesTexts,
   ...trendsTexts,
   ...webPushTexts,

@@ -19,6 +19,7 @@ import { mutes } from './features/mutes.ts';
 import { privateAccounts } from './features/follow-requests.ts';
 import { scheduledPosts } from './features/scheduled-posts.ts';
 import { privateNotes } from './features/private-notes.ts';
+import { threadActivity } from './features/thread-activity.ts';
 import { threads } from './features/threads.ts';
 import { composing } from './features/posts.ts';
 import { reading } from './features/reading.ts';
@@ -37,6 +38,7 @@ const suites = {
   'a private channel on phones': channels,
   'the first screen of a channel': channelPage,
   'unread posts and mentions in channels': channelActivity,
+  'new replies and followed threads': threadActivity,
   'search and media in a channel': channelSearch,
   'posts that change on an open page': postStates,
   'a reported channel on phones': channelCases,

@@ -54,7 +54,7 @@ export function channelActivity(stage: () => Stage): void {
     expect(await axeViolations(phone, 'main')).toEqual([]);
     await setHidden(phone, true);
     await rows.first().click();
-    await phone.getByText('New posts end here').waitFor();
+    await phone.locator('.new-mark').waitFor();
     expect(await axeViolations(phone, 'main')).toEqual([]);
     expect(await inSidebar.locator('.badge').count()).toBe(1);
     await setHidden(phone, false);

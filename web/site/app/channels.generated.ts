@@ -3,9 +3,15 @@ import type { Operation } from '../../base/operation.ts';
 import { edgeFragment, postPageFragment, type PostPage } from '../feeds/timelines/operations.generated.ts';
 import { mediaFragment, pageInfoFragment, postContentFragment, postFragment, type Post, userFragment } from '../model/fragments.generated.ts';
 
-export type ChannelTimelineQuery = { readonly parent: { readonly page: PostPage } | null };
+export type ChannelTimelineQuery = {
+  readonly parent: {
+    readonly page: PostPage & {
+      readonly edges: ReadonlyArray<{ readonly node: { readonly threadActivity: { readonly replyCount: number } | null } }>;
+    };
+  } | null;
+};
 export const channelTimelineQuery = (
-  "query($id:ID!$replies:Boolean!$onlyMedia:Boolean!$first:Int$after:String$atLeast:Position){parent:channel(id:$id atLeast:$atLeast){page:posts(replies:$replies onlyMedia:$onlyMedia first:$first after:$after){...PostPage}}}" + postPageFragment + edgeFragment + pageInfoFragment + postFragment + postContentFragment + userFragment + mediaFragment
+  "query($id:ID!$replies:Boolean!$onlyMedia:Boolean!$first:Int$after:String$atLeast:Position){parent:channel(id:$id atLeast:$atLeast){page:posts(replies:$replies onlyMedia:$onlyMedia first:$first after:$after){...PostPage edges{node{threadActivity{replyCount}}}}}}" + postPageFragment + edgeFragment + pageInfoFragment + postFragment + postContentFragment + userFragment + mediaFragment
 ) as Operation<ChannelTimelineQuery, {
   readonly id: string;
   readonly replies: boolean;

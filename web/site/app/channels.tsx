@@ -1,16 +1,19 @@
-import { useMemo } from 'preact/hooks';
+import { useEffect, useMemo } from 'preact/hooks';
 import { t } from '../../base/texts.ts';
 import { siteUrl } from '../../base/urls.ts';
 import { Icon } from '../../ui/icon.tsx';
+import { Spinner } from '../../ui/spinner.tsx';
 import { Empty } from '../components/empty.tsx';
 import { PageHeader } from '../components/page-header.tsx';
-import { useReading } from '../content/channels/activity/reading.tsx';
+import { OlderNews, PostNews, useNews } from '../content/channels/activity/news.tsx';
+import { useUnreadThreads } from '../content/channels/activity/unread-threads.ts';
 import { isMember } from '../content/channels/membership.ts';
 import { ChannelsOverview } from '../content/channels/overview.tsx';
 import { ChannelPage } from '../content/channels/page.tsx';
 import { PinnedPosts } from '../content/channels/pinned.tsx';
 import type { ChannelProps } from '../content/channels/state.ts';
 import { restorations } from '../content/removals/restore.ts';
+import { useReading } from '../content/threads/reading.ts';
 import { ChannelSearch } from '../feeds/search/channel-search.tsx';
 import { TimelineView } from '../feeds/timelines/timeline-view.tsx';
 import { getTimeline } from '../feeds/timelines/timeline.ts';
@@ -32,6 +35,7 @@ type TimelineTab = keyof typeof timelineTabs;
 function ChannelPosts(props: ChannelProps) {
   const { id, name } = props.channel;
   const [tab, setTab] = useHistoryState<TimelineTab | 'search'>('tab', 'posts');
+  useReading(isMember(props.channel));
   return (
     <>
       <PinnedPosts channelId={id} />
@@ -71,10 +75,33 @@ function ChannelTimeline({ channel, reload, tab }: ChannelProps & { readonly tab
       }),
     [timelineName],
   );
-  // The media tab skips posts, so it marks none as read.
-  const renderAfter = useReading(channel, tab === 'media' ? undefined : timeline.pages.value.flat()[0]?.key);
-  const empty = <Empty title={tab === 'media' ? t('profile.noMedia') : t('common.empty')} />;
-  return <TimelineView key={timelineName} label={name} timeline={timeline} renderAfter={renderAfter} empty={empty} />;
+  const threads = useUnreadThreads(isMember(channel) ? [id] : [])[id];
+  const news = useNews(threads);
+  // The posts load side by side with what is unread, and wait for it. It would push them down, and reading them first would lose it.
+  useEffect(() => void (timeline.pages.peek().length === 0 && timeline.more()), [timeline]);
+  if (isMember(channel) && !threads)
+    return (
+      <div class="list-end">
+        <Spinner />
+      </div>
+    );
+  const postIds = timeline.pages.value.flat().map(({ postId }) => postId);
+  return (
+    <>
+      {tab === 'posts' && timeline.pages.value.length > 0 && <OlderNews news={news} postIds={postIds} />}
+      <TimelineView
+        key={timelineName}
+        label={name}
+        timeline={timeline}
+        wrap={(postId, row) => (
+          <PostNews id={postId} news={news}>
+            {row}
+          </PostNews>
+        )}
+        empty={<Empty title={tab === 'media' ? t('profile.noMedia') : t('common.empty')} />}
+      />
+    </>
+  );
 }
 
 function OwnPosts() {

@@ -4,14 +4,18 @@ import { storeUser } from './users.ts';
 import type { Post } from './fragments.generated.ts';
 import { postQuery } from './operations.generated.ts';
 
+/** In a channel, some queries and subscriptions also state the size of a post's thread. */
+export type StoredPost = Post & { readonly threadActivity?: { readonly replyCount: number } | null };
+
 /** Each post is stored once, so a change appears in every list. The value is null for unknown and deleted posts. */
-const posts = new Map<string, Signal<Post | null>>();
+const posts = new Map<string, Signal<StoredPost | null>>();
 const deleted = new Set<string>();
 const idsByPath = new Map<string, string>();
 
-export function storePost(post: Post): void {
+export function storePost(post: StoredPost): void {
   if (deleted.has(post.id)) return;
-  cachedPost(post.id).value = post;
+  const cached = cachedPost(post.id);
+  cached.value = { threadActivity: cached.peek()?.threadActivity ?? null, ...post };
   idsByPath.set(postPath(post), post.id);
   storeUser(post.author);
 }
@@ -21,7 +25,7 @@ export function markDeleted(id: string): void {
   deleted.add(id);
 }
 
-export function cachedPost(id: string): Signal<Post | null> {
+export function cachedPost(id: string): Signal<StoredPost | null> {
   let cached = posts.get(id);
   if (cached === undefined) posts.set(id, (cached = signal(null)));
   return cached;
@@ -54,7 +58,7 @@ export function clearPosts(): void {
   idsByPath.clear();
 }
 
-export function updatePost(id: string, changes: Partial<Post>): void {
+export function updatePost(id: string, changes: Partial<StoredPost>): void {
   const cached = cachedPost(id);
   if (cached.peek()) cached.value = { ...cached.peek()!, ...changes };
 }

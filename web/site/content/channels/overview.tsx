@@ -1,5 +1,6 @@
 import { computed, type ReadonlySignal } from '@preact/signals';
-import { useEffect, useState } from 'preact/hooks';
+import type { ComponentChildren } from 'preact';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import { ApiError, execute } from '../../../base/api.ts';
 import { connection } from '../../../base/live.ts';
 import { t } from '../../../base/texts.ts';
@@ -7,19 +8,29 @@ import { siteUrl } from '../../../base/urls.ts';
 import { Spinner } from '../../../ui/spinner.tsx';
 import { Empty } from '../../components/empty.tsx';
 import { PageHeader } from '../../components/page-header.tsx';
+import { mutateOnce } from '../../model/mutate.ts';
 import { createPagedBy, type Paged } from '../../model/pagination.ts';
 import { offersChannels } from '../../model/unread.ts';
 import { viewer } from '../../model/viewer.ts';
-import { joinedChannels, joinedState, loadMoreJoined, reloadJoined } from './activity/joined.ts';
+import type { ThreadActivity } from '../threads/activity.generated.ts';
+import { unreadRepliesOf } from '../threads/activity.ts';
+import { joinedChannels, joinedState, loadMoreJoined, reloadJoined, unreadCountOf } from './activity/joined.ts';
 import type { JoinedChannel } from './activity/operations.generated.ts';
-import { LatestPost, UnreadBadge } from './activity/summary.tsx';
+import { LatestPost, ThreadSummary, UnreadBadge } from './activity/summary.tsx';
+import { markAllChannelsReadMutation } from './activity/threads.generated.ts';
+import { useUnreadThreads } from './activity/unread-threads.ts';
 import { CreateDialog } from './editor.tsx';
 import { isMember } from './membership.ts';
 import { channelsQuery, mayCreateChannelsQuery, type ChannelList, type ListedChannel } from './operations.generated.ts';
 import { refreshPendingChannels } from './pending.tsx';
+import { showError } from './state.ts';
 import { AccessLabel, ChannelImage } from './summary.tsx';
 
 const titles = { INVITED: t('channels.invitations'), JOINED: t('channels.yours'), ALL: t('channels.others') };
+
+/** Each channel that names its threads needs a request. The others show only their count. */
+const detailedChannelsMax = 10;
+const threadsPerChannelMax = 2;
 
 type Listed = ListedChannel | JoinedChannel;
 
@@ -58,7 +69,16 @@ export function ChannelsOverview() {
       );
   };
   useEffect(load, [connection.value === 'lost']);
-  const isLoaded = sections.every(({ list }) => list.pages.value.length > 0 || list.state.value instanceof ApiError);
+  const unreadIds = joinedChannels.value?.flatMap((channel) => (unreadCountOf(channel) > 0 ? channel.id : [])) ?? [];
+  const detailedIds = unreadIds.slice(0, detailedChannelsMax);
+  const threads = useUnreadThreads(detailedIds);
+  const threadsOf = (id: string) => (detailedIds.includes(id) && threads[id]) || [];
+  // The lists wait for the threads, which would otherwise push the rows down.
+  const hasLoaded = useRef(false);
+  hasLoaded.current ||=
+    sections.every(({ list }) => list.pages.value.length > 0 || list.state.value instanceof ApiError) &&
+    detailedIds.every((id) => threads[id]);
+  const isLoaded = hasLoaded.current;
   const error = sections.map(({ list }) => list.state.value).find((state) => state instanceof ApiError);
   const shown = sections.filter(({ list }) => list.pages.value.flat().length > 0 || (list.pages.value.length > 0 && hasMore(list)));
   const isMain = viewer.value !== null && offersChannels();
@@ -67,7 +87,15 @@ export function ChannelsOverview() {
     <>
       <PageHeader title={t('channels.title')} isMain={isMain} keepsTitle hasBack={!isMain} />
       {isNewcomer && <p class="channel-intro">{t('channels.intro')}</p>}
-      {isLoaded ? shown.map(({ name, list }) => <Section key={name} title={viewer.value && titles[name]} list={list} />) : <Spinner />}
+      {isLoaded ? (
+        shown.map(({ name, list }) => (
+          <Section key={name} title={viewer.value && titles[name]} list={list} threadsOf={threadsOf}>
+            {list === joined && unreadIds.length > 0 && <MarkAllRead />}
+          </Section>
+        ))
+      ) : (
+        <Spinner />
+      )}
       {isNewcomer && shown.length === 0 && <Empty title={t('channels.empty')} />}
       {error && (
         <div class="list-end" role="alert">
@@ -101,15 +129,36 @@ function Actions({ mayCreate }: { readonly mayCreate: boolean }) {
   );
 }
 
+function MarkAllRead() {
+  return (
+    <button class="button small" type="button" onClick={() => void mutateOnce(markAllChannelsReadMutation).then(reloadJoined, showError)}>
+      {t('channels.markAllRead')}
+    </button>
+  );
+}
+
+interface SectionProps {
+  readonly title: string | null;
+  readonly list: List;
+  readonly threadsOf: (channelId: string) => readonly ThreadActivity[];
+  /** Appears beside the title. */
+  readonly children: ComponentChildren;
+}
+
 /** Further pages load on request, because an endless list would hide the sections below it. */
-function Section({ title, list }: { readonly title: string | null; readonly list: List }) {
+function Section({ title, list, threadsOf, children }: SectionProps) {
   const state = list.state.value;
   return (
     <section class="channel-list">
-      {title && <h2>{title}</h2>}
+      {title && (
+        <header>
+          <h2>{title}</h2>
+          {children}
+        </header>
+      )}
       <ul>
         {list.pages.value.flat().map((channel) => (
-          <Row key={channel.id} channel={channel} />
+          <Row key={channel.id} channel={channel} threads={threadsOf(channel.id)} />
         ))}
       </ul>
       {hasMore(list) && (
@@ -121,7 +170,8 @@ function Section({ title, list }: { readonly title: string | null; readonly list
   );
 }
 
-function Row({ channel }: { readonly channel: Listed }) {
+function Row({ channel, threads }: { readonly channel: Listed; readonly threads: readonly ThreadActivity[] }) {
+  const withReplies = threads.filter((thread) => unreadRepliesOf(thread).length > 0).slice(0, threadsPerChannelMax);
   const { id, name, description, picture, status, memberCount, viewerRole, requestCount } = channel;
   const latestPost = 'viewerActivity' in channel && channel.viewerActivity?.latestPost;
   return (
@@ -143,6 +193,9 @@ function Row({ channel }: { readonly channel: Listed }) {
             {requestCount > 0 && <strong>{t('channels.requestCount', { count: requestCount })}</strong>}
           </p>
           {latestPost && <LatestPost post={latestPost} />}
+          {withReplies.map((thread) => (
+            <ThreadSummary key={thread.threadId} thread={thread} />
+          ))}
           {description && !latestPost && (
             <p class="channel-excerpt">
               <bdi>{description}</bdi>

@@ -7,6 +7,7 @@ import { cachedPosts, storePost } from '../../model/posts.ts';
 import { isViewer } from '../../model/viewer.ts';
 import { route } from '../../navigation/router.ts';
 import { useViewCache } from '../../navigation/use-view-cache.ts';
+import { joinedChannels, reloadJoined } from './activity/joined.ts';
 import { accessChanges, isMember, pinnedIds } from './membership.ts';
 import { channelQuery, type Channel, type ChannelResult } from './operations.generated.ts';
 import { refreshPendingChannels } from './pending.tsx';
@@ -79,6 +80,12 @@ export function useChannel(
       document.removeEventListener('visibilitychange', reloadIfVisible);
     };
   }, [route.value.key, accessChanges.value]);
+  // No subscription reports a new name or image.
+  useEffect(() => {
+    const { name, picture } = cached.peek() ?? {};
+    const listed = joinedChannels.peek()?.find((each) => each.id === id);
+    if (listed && name && (listed.name !== name || !listed.picture !== !picture)) void reloadJoined();
+  }, [cached.value?.name, !cached.value?.picture]);
   return { channel: cached.value, error, reload, change };
 }
 

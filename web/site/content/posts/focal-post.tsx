@@ -7,14 +7,14 @@ import { FollowButton } from '../../graph/relationships/user-row.tsx';
 import { PostActions, type MoreItems } from './post-actions.tsx';
 import { PostText } from './post-text.tsx';
 import { MissingParent } from './missing-parent.tsx';
-import type { Post } from '../../model/fragments.generated.ts';
+import type { StoredPost } from '../../model/posts.ts';
 import { DisplayName } from '../../components/emoji-text.tsx';
 import { RemoteNote } from '../../components/remote-note.tsx';
 import { ChannelLabel } from '../channels/label.tsx';
 import { UserHandle } from '../../components/user-handle.tsx';
 
 /** The main post on a thread page. */
-export function FocalPost({ post, joins, more }: { readonly post: Post; readonly joins: boolean; readonly more: MoreItems }) {
+export function FocalPost({ post, joins, more }: { readonly post: StoredPost; readonly joins: boolean; readonly more: MoreItems }) {
   const { author, channel, visibility } = post;
   return (
     <article

@@ -2,6 +2,7 @@ import { textParts } from '../../../../src/text/text-parts.ts';
 import { siteUrl } from '../../../base/urls.ts';
 import { t } from '../../../base/texts.ts';
 import type { MenuItem } from '../../../ui/menu.tsx';
+import { showToast } from '../../../ui/toast.tsx';
 import { isPinned, setPinned } from '../pins/pins.ts';
 import { postPath } from '../../model/posts.ts';
 import { isViewer, viewer } from '../../model/viewer.ts';
@@ -14,10 +15,9 @@ import { relationshipMenuItems } from '../../graph/relationships/menu-items.ts';
 import type { Post } from '../../model/fragments.generated.ts';
 import { managerItems } from '../channels/menu-items.ts';
 import { mustJoin } from '../channels/membership.ts';
-import { leaveThread } from '../threads/participation.ts';
 
 /**
- * Offers "Leave thread" if the post alone shows that the viewer is a participant. The thread page loads all participants and has its own
+ * Offers "Mute thread" if the post alone shows that the viewer is a participant. The thread page loads all participants and has its own
  * button.
  */
 export function leaveThreadItems({ id, isReply, replyCount, author, inReplyTo, text }: Post): readonly MenuItem[] {
@@ -25,7 +25,12 @@ export function leaveThreadItems({ id, isReply, replyCount, author, inReplyTo, t
   const isParticipant =
     route.peek().path === '/notifications' || [author.handle, inReplyTo?.author.handle ?? '', ...mentioned].some(isViewer);
   const canLeave = isParticipant && (isReply || replyCount > 0);
-  return canLeave ? [{ icon: 'leave', text: t('threads.leave'), run: () => void leaveThread(id) }] : [];
+  const mute = () =>
+    import('../threads/participation.ts').then(
+      ({ leaveThread }) => leaveThread(id),
+      () => showToast(t('common.loadFailed')),
+    );
+  return canLeave ? [{ icon: 'mute', text: t('threads.leave'), run: () => void mute() }] : [];
 }
 
 export function postMenuItems(post: Post): readonly MenuItem[] {

@@ -2,6 +2,7 @@ import { locale, t } from '../../../base/texts.ts';
 import { Icon, type IconName } from '../../../ui/icon.tsx';
 import { Menu, type MenuItem } from '../../../ui/menu.tsx';
 import { react, type Reaction } from '../reactions/react.ts';
+import type { StoredPost } from '../../model/posts.ts';
 import { viewer } from '../../model/viewer.ts';
 import { navigate } from '../../navigation/router.ts';
 import { openComposer, composeQuote } from './composer/open.ts';
@@ -14,7 +15,7 @@ const count = new Intl.NumberFormat(locale, { notation: 'compact' });
 /** Extra menu items supplied by the view that shows the post. */
 export type MoreItems = (() => readonly MenuItem[]) | undefined;
 
-export function PostActions({ post, more }: { readonly post: Post; readonly more?: MoreItems }) {
+export function PostActions({ post, more }: { readonly post: StoredPost; readonly more?: MoreItems }) {
   const act = (reaction: Reaction) => () => (viewer.peek() ? react(reaction, post.id) : navigate('/join'));
   const forbidden = post.viewerForbiddenInteractions;
   const isRepostable = post.visibility !== 'FOLLOWERS' && !post.channel;
@@ -23,7 +24,7 @@ export function PostActions({ post, more }: { readonly post: Post; readonly more
       <Action
         icon="reply"
         label={t('posts.reply')}
-        count={post.replyCount}
+        count={(!post.isReply && post.threadActivity?.replyCount) || post.replyCount}
         onClick={forbidden.includes('REPLY') ? undefined : () => openComposer(post.id)}
       />
       {viewer.value && isRepostable ? (

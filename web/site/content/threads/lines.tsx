@@ -10,6 +10,7 @@ import { toggleRelationship } from '../../graph/relationships/toggle-relationshi
 import { cachedPost } from '../../model/posts.ts';
 import type { Line } from './thread.ts';
 import { PostRow } from '../posts/post.tsx';
+import { NewMark } from './new-mark.tsx';
 import { changeThread } from './participation.ts';
 import { unhideReplyMutation, hideReplyMutation, hideRepliesOfMutation } from './operations.generated.ts';
 
@@ -19,14 +20,16 @@ interface LineRowProps {
   readonly joins: boolean;
   /** Whether the parent is clear from the layout. */
   readonly isParentClear: boolean;
+  readonly isNew: boolean;
 }
 
 /** A post in a thread, or a placeholder if it is deleted, hidden or unavailable. */
-export function LineRow({ line, joins, isParentClear }: LineRowProps) {
+export function LineRow({ line, joins, isParentClear, isNew }: LineRowProps) {
   const [isOpen, setOpen] = useState(false);
   const { id, hidden, absent } = line;
   return (
     <div data-line={id}>
+      {isNew && <NewMark />}
       {(absent || hidden) && (
         <Placeholder line={line}>
           {!absent && (

@@ -1,6 +1,7 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
 import { mediaFragment, postContentFragment, postFragment, type Post, userFragment } from '../../model/fragments.generated.ts';
+import { summarizedPostFragment, threadActivityFragment, threadStateFragment, type ThreadState } from './activity.generated.ts';
 import { type UserError, userErrorFragment } from '../../model/operations.generated.ts';
 
 export type LockThreadInput = { readonly commandId?: string | null; readonly id: string; readonly locked?: boolean };
@@ -27,14 +28,14 @@ export type ThreadLine = {
 export const threadLineFragment = "fragment ThreadLine on ThreadLine{id parentId deleted hidden viewerMayHide viewerMayUnhide post{...Post}}";
 
 export type ThreadQuery = {
-  readonly postByUrl: Post & {
+  readonly postByUrl: Post & ThreadState & {
     readonly line: ThreadLine;
     readonly linesAbove: ReadonlyArray<ThreadLine>;
     readonly linesBelow: ReadonlyArray<ThreadLine>;
   } | null;
 };
 export const threadQuery = (
-  "query($url:String!$first:Int!){postByUrl(url:$url){...Post line{...ThreadLine}linesAbove{...ThreadLine}linesBelow(first:$first){...ThreadLine}}}" + postFragment + threadLineFragment + postContentFragment + userFragment + mediaFragment
+  "query($url:String!$first:Int!){postByUrl(url:$url){...Post ...ThreadState line{...ThreadLine}linesAbove{...ThreadLine}linesBelow(first:$first){...ThreadLine}}}" + postFragment + threadStateFragment + threadLineFragment + postContentFragment + userFragment + threadActivityFragment + mediaFragment + summarizedPostFragment
 ) as Operation<ThreadQuery, { readonly url: string; readonly first: number }>;
 
 export type MoreRepliesQuery = { readonly postByUrl: { readonly linesBelow: ReadonlyArray<ThreadLine> } | null };

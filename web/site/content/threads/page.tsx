@@ -18,10 +18,13 @@ import { Outbox } from '../posts/composer/outbox-list.tsx';
 import { composeDetached } from '../posts/composer/open.ts';
 import { Placeholder, LineRow, lineMenuItems } from './lines.tsx';
 import { loadParticipation, participationOf } from './participation.ts';
+import { useReading } from './reading.ts';
+import { scrollToReply, sectionLength, useFirstNewReply } from './scroll.ts';
 import { ThreadBar } from './thread-bar.tsx';
+import { ThreadSize } from './thread-size.tsx';
 import { Empty } from '../../components/empty.tsx';
 import { lazy } from '../../../ui/lazy.tsx';
-import { mustJoin } from '../channels/membership.ts';
+import { isMember, mustJoin } from '../channels/membership.ts';
 import './page.css';
 
 const RemovedPostAt = lazy(async () => (await import('../removals/pages.tsx')).RemovedPostAt);
@@ -51,6 +54,11 @@ export function Thread({ path }: { readonly path: string }) {
   useLayoutEffect(() => {
     if (above.length > 0) focal.current?.scrollIntoView();
   }, [lines?.focal.id]);
+  useFirstNewReply(thread);
+  const { viewerFollowsThread = false, threadActivity } = thread.activity.state.value ?? {};
+  const newIds = thread.activity.newIds.value;
+  // Reading starts after the thread has loaded, which says what was unread.
+  useReading(lines !== null && (viewerFollowsThread || (!!post?.channel && isMember(post.channel))), id);
 
   const removedOr = (fallback: ComponentChildren) =>
     viewer.value && (!error || error.code === 'NOT_FOUND') ? (
@@ -68,22 +76,32 @@ export function Thread({ path }: { readonly path: string }) {
       </>
     );
   }
+  const isFirstPost = id === threadActivity?.threadId;
+  const size = lines && threadActivity && <ThreadSize thread={thread} lines={lines} activity={threadActivity} />;
   return (
     <>
       <PageHeader title={t('threads.title')} hasBack />
       <NewReplies thread={thread} />
       {above.map((line) => (
-        <LineRow key={line.id} line={line} joins isParentClear />
+        <LineRow key={line.id} line={line} joins isParentClear isNew={newIds.has(line.id)} />
       ))}
       <div ref={focal} class="focal-anchor">
         {lines && !post && removedOr(<Placeholder line={lines.focal} />)}
         {post && lines?.focal.hidden && <Placeholder line={lines.focal} />}
-        {post && <FocalPost post={post} joins={above.length > 0} more={() => (lines ? lineMenuItems(lines.focal) : [])} />}
+        {post && (
+          <FocalPost
+            post={{ ...post, ...(threadActivity && { threadActivity }) }}
+            joins={above.length > 0}
+            more={() => (lines ? lineMenuItems(lines.focal) : [])}
+          />
+        )}
       </div>
-      {post && <ThreadBar post={post} />}
+      {!isFirstPost && size}
+      {post && <ThreadBar post={post} thread={thread.activity} />}
       {viewer.value && <ReplyComposer id={id} />}
       <Outbox parentIds={[id, ...ids]} />
-      {lines && <Replies {...lines} />}
+      {isFirstPost && size}
+      {lines && <Replies {...lines} newIds={newIds} />}
       <div class="list-end">
         {state === 'loading' && <Spinner />}
         {error && <p>{error.message}</p>}
@@ -124,14 +142,20 @@ function ReplyComposer({ id }: { readonly id: string }) {
   );
 }
 
-const sectionLength = 50;
-
 /** Lists replies depth first. A line connects a reply to its parent when they are adjacent. */
-function Replies({ focal, below }: ThreadLines) {
+function Replies({ focal, below, newIds }: ThreadLines & { readonly newIds: ReadonlySet<string> }) {
   const show = (index: number) => {
     const line = below[index]!;
     const isParentClear = line.parentId === focal.id || line.parentId === below[index - 1]?.id;
-    return <LineRow key={line.id} line={line} joins={below[index + 1]?.parentId === line.id} isParentClear={isParentClear} />;
+    return (
+      <LineRow
+        key={line.id}
+        line={line}
+        joins={below[index + 1]?.parentId === line.id}
+        isParentClear={isParentClear}
+        isNew={newIds.has(line.id)}
+      />
+    );
   };
   const starts = below.flatMap((_, index) => (index % sectionLength === 0 ? index : []));
   return (
@@ -150,16 +174,10 @@ function NewReplies({ thread: { waiting, lines } }: { readonly thread: OpenThrea
   const show = () => {
     waiting.value = [];
     const { below } = lines.peek()!;
-    const at = below.findIndex(({ id }) => ids.includes(id));
-    // The list is virtualized, so scroll to the section first and wait for it to render.
-    document.querySelector('.replies')!.children[Math.floor(at / sectionLength)]?.scrollIntoView();
-    const scrollToReply = (frames: number) => {
-      const found = document.querySelector(`[data-line="${below[at]?.id}"]`);
-      found?.scrollIntoView();
-      found?.querySelector('article')?.focus({ preventScroll: true });
-      if (!found && frames > 0) requestAnimationFrame(() => scrollToReply(frames - 1));
-    };
-    scrollToReply(10);
+    scrollToReply(
+      below,
+      below.findIndex(({ id }) => ids.includes(id)),
+    );
   };
   return (
     <div class="new-posts" role="status">

@@ -4,14 +4,20 @@ import { viewer } from '../../model/viewer.ts';
 import type { Post } from '../../model/fragments.generated.ts';
 import { JoinToReply } from '../channels/join-to-reply.tsx';
 import { mustJoin } from '../channels/membership.ts';
+import type { WatchedThread } from './activity.ts';
 import { ReplyControlPicker, describeReplyControl } from './audience.tsx';
-import { leaveThread, changeThread, participationOf } from './participation.ts';
+import { FollowThreadButton } from './follow-button.tsx';
+import { leaveThread, changeThread, loadParticipation, participationOf } from './participation.ts';
 import { rejoinThreadMutation } from './participation.generated.ts';
 import { lockThreadMutation, setReplyControlMutation } from './operations.generated.ts';
 
-/** Shows who can reply in a thread, and the buttons to lock, leave or rejoin it. */
-export function ThreadBar({ post }: { readonly post: Post }) {
+/**
+ * Shows who can reply in a thread, and the buttons to lock, follow or mute it. Muting is the step after unfollowing, so a follower sees only
+ * one way to stop.
+ */
+export function ThreadBar({ post, thread }: { readonly post: Post; readonly thread: WatchedThread }) {
   const { id } = post;
+  const isFollowing = thread.state.value?.viewerFollowsThread;
   const {
     whoMayAnswer = 'EVERYBODY',
     threadLocked,
@@ -23,20 +29,25 @@ export function ThreadBar({ post }: { readonly post: Post }) {
   return (
     <div class="thread-bar">
       <WhoCanReply post={post} />
-      {viewerCanLockThread && (
-        <button class="button small" type="button" onClick={() => void changeThread(lockThreadMutation, { id, locked: !threadLocked })}>
-          {threadLocked ? t('threads.unlock') : t('threads.lock')}
-        </button>
-      )}
-      {!mustJoin(post) && (viewerInThread || hasLeft) && (
-        <button
-          class="button small"
-          type="button"
-          onClick={() => void (hasLeft ? changeThread(rejoinThreadMutation, { id }) : leaveThread(id))}
-        >
-          {hasLeft ? t('threads.rejoin') : t('threads.leave')}
-        </button>
-      )}
+      <div class="thread-buttons">
+        {viewerCanLockThread && (
+          <button class="button small" type="button" onClick={() => void changeThread(lockThreadMutation, { id, locked: !threadLocked })}>
+            {threadLocked ? t('threads.unlock') : t('threads.lock')}
+          </button>
+        )}
+        {viewer.value && !mustJoin(post) && isFollowing !== undefined && (
+          <FollowThreadButton post={post} thread={thread} isFollowing={isFollowing} onChange={() => void loadParticipation(id)} />
+        )}
+        {!mustJoin(post) && isFollowing === false && (viewerInThread || hasLeft) && (
+          <button
+            class="button small"
+            type="button"
+            onClick={() => void (hasLeft ? changeThread(rejoinThreadMutation, { id }) : leaveThread(id)).then(() => thread.refresh(id))}
+          >
+            {hasLeft ? t('threads.rejoin') : t('threads.leave')}
+          </button>
+        )}
+      </div>
     </div>
   );
 }

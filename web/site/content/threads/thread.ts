@@ -2,6 +2,7 @@ import { batch, computed, signal, type ReadonlySignal, type Signal } from '@prea
 import { ApiError, execute } from '../../../base/api.ts';
 import { subscribe } from '../../../base/live.ts';
 import { t } from '../../../base/texts.ts';
+import { watchThread, type WatchedThread } from './activity.ts';
 import { loadParticipation } from './participation.ts';
 import { withReply, withoutRedundant } from './reply-tree.ts';
 import type { PagedState } from '../../model/pagination.ts';
@@ -37,6 +38,8 @@ export interface Thread {
   /** New replies that are held back because they would shift the page. Clear this to show them. */
   readonly waiting: Signal<readonly string[]>;
   readonly state: ReadonlySignal<PagedState>;
+  /** It loads together with `lines`, and covers the whole thread. */
+  readonly activity: WatchedThread;
   /** Loads the post and its first replies, or the next page of replies. */
   more(): void;
   /** Adds the viewer's own reply without waiting for the subscription event. */
@@ -52,6 +55,7 @@ export function createThread(path: string, topReplyId: () => string | undefined)
   const tree = signal<readonly Line[]>([]);
   const waiting = signal<readonly string[]>([]);
   const state = signal<PagedState>('more');
+  const activity = watchThread();
   /** The pagination cursor: the last line loaded by a query. Subscription events do not advance it. */
   let cursor: string | undefined;
   let queue = Promise.resolve();
@@ -70,8 +74,11 @@ export function createThread(path: string, topReplyId: () => string | undefined)
   }
 
   async function readFirstPage(): Promise<void> {
-    const { line, linesAbove, linesBelow, ...post } = requirePost(await execute(threadQuery, { url: path, first: pageSize }));
+    const { line, linesAbove, linesBelow, viewerFollowsThread, threadActivity, ...post } = requirePost(
+      await execute(threadQuery, { url: path, first: pageSize }),
+    );
     batch(() => {
+      activity.show({ viewerFollowsThread, threadActivity });
       above.value = linesAbove.map(storeLine);
       // A post that was opened directly is shown even if its author is muted.
       showPage([storeLine({ ...line, post })], linesBelow);
@@ -101,10 +108,13 @@ export function createThread(path: string, topReplyId: () => string | undefined)
     const replace = (known: Line) => (known.id === line.id ? line : known);
     above.value = above.peek().map(replace);
     tree.value = withReply(tree.peek().map(replace), line);
+    if (isNew || line.deleted) activity.refresh(tree.peek()[0]!.id);
     // The parent's reply count has changed.
     if (!isNew && line.deleted && line.parentId) void refreshPost(line.parentId);
     if (!isNew || !changed.post || indexOf(line.id) < 0) return;
     if (changed.post.inReplyTo) recordReply(changed.post);
+    // A reply that arrives on screen is read before the server could call it unread.
+    if (!isOwn(changed.post)) activity.newIds.value = new Set([...activity.newIds.peek(), line.id]);
     const wouldMove = indexOf(line.id) < indexOf(topReplyId()) || waiting.peek().includes(line.parentId!);
     if (wouldMove && !isOwn(changed.post)) waiting.value = [...waiting.peek(), line.id];
   }
@@ -123,6 +133,7 @@ export function createThread(path: string, topReplyId: () => string | undefined)
     lines,
     waiting,
     state,
+    activity,
     more() {
       if (state.peek() === 'loading') return;
       const hasFailed = state.peek() instanceof ApiError;
@@ -131,7 +142,10 @@ export function createThread(path: string, topReplyId: () => string | undefined)
       else enqueue(() => read(cursor));
     },
     add(reply) {
-      if (isOwn(reply)) enqueue(() => void (tree.value = withReply(tree.peek(), { id: reply.id, parentId: reply.inReplyTo!.id })));
+      if (!isOwn(reply)) return;
+      // In a channel, replying follows the thread.
+      if (indexOf(reply.inReplyTo!.id) >= 0) activity.refresh(tree.peek()[0]!.id);
+      enqueue(() => void (tree.value = withReply(tree.peek(), { id: reply.id, parentId: reply.inReplyTo!.id })));
     },
     subscribe: (id) =>
       subscribe({

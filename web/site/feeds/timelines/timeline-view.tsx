@@ -23,11 +23,11 @@ interface TimelineViewProps {
   readonly showsMuted?: boolean;
   /** The posts that are pinned above the timeline. It does not repeat them at its start. */
   readonly pinnedIds?: readonly string[] | undefined;
-  /** Renders something below a post. */
-  readonly renderAfter?: (postId: string) => ComponentChildren;
+  /** Wraps each post in something else. */
+  readonly wrap?: (postId: string, row: ComponentChildren) => ComponentChildren;
 }
 
-export function TimelineView({ label, timeline, empty, showsMuted = false, pinnedIds = [], renderAfter }: TimelineViewProps) {
+export function TimelineView({ label, timeline, empty, showsMuted = false, pinnedIds = [], wrap = (_, row) => row }: TimelineViewProps) {
   useSubscription(timeline);
   const rows = timeline.pages.value.flat();
   const firstUnpinned = rows.findIndex(({ postId }) => !pinnedIds.includes(postId) && cachedPost(postId).peek());
@@ -41,10 +41,8 @@ export function TimelineView({ label, timeline, empty, showsMuted = false, pinne
         keyOf={({ key }) => key}
         renderItem={({ key, postId, hasReplyBelow, ...row }) => (
           <Fragment key={key}>
-            {!(repeated.includes(key) && pinnedIds.includes(postId)) && (
-              <PostRow id={postId} {...row} joins={hasReplyBelow ? 'joins-below' : ''} showsMuted={showsMuted} />
-            )}
-            {renderAfter?.(postId)}
+            {!(repeated.includes(key) && pinnedIds.includes(postId)) &&
+              wrap(postId, <PostRow id={postId} {...row} joins={hasReplyBelow ? 'joins-below' : ''} showsMuted={showsMuted} />)}
           </Fragment>
         )}
         empty={empty}

@@ -10,12 +10,12 @@ import {
   publicTimelineQuery,
   publicPostsSubscription,
   type PostPage,
-  type HomeQuery,
+  type PublicTimelineQuery,
   type HomeChangesSubscription,
   type Edge,
 } from './operations.generated.ts';
 
-type GroupedPage = HomeQuery['page'];
+type GroupedPage = PublicTimelineQuery['page'];
 
 /** A timeline without reposts does not select `repostedBy`. */
 type LiveEdge = Omit<Edge, 'repostedBy'> & Partial<Edge>;

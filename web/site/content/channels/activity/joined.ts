@@ -3,8 +3,15 @@ import { execute, token, type ApiError } from '../../../../base/api.ts';
 import { subscribe } from '../../../../base/live.ts';
 import type { PagedState } from '../../../model/pagination.ts';
 import { hasChannels, unreadChannels } from '../../../model/unread.ts';
+import { storeReplyCount } from '../../threads/activity.ts';
 import { accessChanges } from '../membership.ts';
-import { channelActivitySubscription, joinedChannelsQuery, type JoinedChannel, type JoinedChannelsQuery } from './operations.generated.ts';
+import {
+  channelActivitySubscription,
+  joinedChannelsQuery,
+  type ChannelActivitySubscription,
+  type JoinedChannel,
+  type JoinedChannelsQuery,
+} from './operations.generated.ts';
 
 // Keeps the viewer's channels and their unread counts up to date on every page.
 
@@ -61,7 +68,9 @@ async function load(): Promise<void> {
   });
 }
 
-function apply(changed: JoinedChannel | null): void {
+function apply(changed: ChannelActivitySubscription['change']['channel']): void {
+  const thread = changed?.viewerActivity?.latestPost?.threadActivity;
+  if (thread) storeReplyCount(thread);
   if (changed === null) accessChanges.value += 1;
   const list = channels.peek();
   if (!changed?.viewerActivity || !list) return void reloadJoined();

@@ -1,13 +1,10 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../../base/operation.ts';
 import { listedChannelFragment, type ListedChannel } from '../operations.generated.ts';
-import { type UserError, userErrorFragment } from '../../../model/operations.generated.ts';
 
 export type FilterAction = 'BLUR' | 'HIDE' | 'WARN';
 
 export type FilterContext = 'ACCOUNT' | 'HOME' | 'NOTIFICATIONS' | 'PUBLIC' | 'THREAD';
-
-export type MarkChannelReadInput = { readonly id: string; readonly upTo?: string | null };
 
 export type JoinedChannel = ListedChannel & {
   readonly viewerOptions: { readonly hideFromHome: boolean } | null;
@@ -28,7 +25,7 @@ export type JoinedChannel = ListedChannel & {
     } | null;
   } | null;
 };
-export const joinedChannelFragment = "fragment JoinedChannel on Channel{...ListedChannel viewerOptions{hideFromHome}viewerActivity{unreadCount latestPost{createdAt text contentWarning sensitive viewerFilters{title action contexts}media{description}author{name}}}}";
+export const joinedChannelFragment = "fragment JoinedChannel on Channel{...ListedChannel viewerOptions{hideFromHome}viewerActivity{unreadCount(includeReplies:true)latestPost{createdAt text contentWarning sensitive viewerFilters{title action contexts}media{description}author{name}}}}";
 
 export type JoinedChannelsQuery = {
   readonly page: {
@@ -41,19 +38,17 @@ export const joinedChannelsQuery = (
   "query($after:String){page:channels(list:JOINED first:100 after:$after){edges{node{...JoinedChannel}}pageInfo{hasNextPage endCursor}}listed:channels(first:1){edges{node{id}}}}" + joinedChannelFragment + listedChannelFragment
 ) as Operation<JoinedChannelsQuery, { readonly after?: string | null }>;
 
-export type ChannelActivitySubscription = { readonly change: { readonly channel: JoinedChannel | null } };
-export const channelActivitySubscription = (
-  "subscription{change:channelActivity{channel{...JoinedChannel}}}" + joinedChannelFragment + listedChannelFragment
-) as Operation<ChannelActivitySubscription, Record<string, never>>;
-
-export type OldestUnreadPostQuery = {
-  readonly channel: { readonly viewerActivity: { readonly oldestUnreadPostId: string | null } | null } | null;
+export type ChannelActivitySubscription = {
+  readonly change: {
+    readonly channel: JoinedChannel & {
+      readonly viewerActivity: {
+        readonly latestPost: {
+          readonly threadActivity: { readonly threadId: string; readonly replyCount: number } | null;
+        } | null;
+      } | null;
+    } | null;
+  };
 };
-export const oldestUnreadPostQuery = (
-  "query($id:ID!){channel(id:$id){viewerActivity{oldestUnreadPostId}}}"
-) as Operation<OldestUnreadPostQuery, { readonly id: string }>;
-
-export type MarkChannelReadMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
-export const markChannelReadMutation = (
-  "mutation($input:MarkChannelReadInput!){result:markChannelRead(input:$input){userErrors{...UserError}}}" + userErrorFragment
-) as Operation<MarkChannelReadMutation, { readonly input: MarkChannelReadInput }>;
+export const channelActivitySubscription = (
+  "subscription{change:channelActivity{channel{...JoinedChannel viewerActivity{latestPost{threadActivity{threadId replyCount}}}}}}" + joinedChannelFragment + listedChannelFragment
+) as Operation<ChannelActivitySubscription, Record<string, never>>;

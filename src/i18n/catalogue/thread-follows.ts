@@ -1,0 +1,68 @@
+import type { Texts } from '../text.ts';
+
+export const threadFollowTexts = {
+  'threadFollows.follow': {
+    en: 'Follow thread',
+    de: 'Thread folgen',
+    es: 'Seguir hilo',
+    fr: 'Suivre le fil',
+    ja: 'スレッドをフォロー',
+    ar: 'متابعة السلسلة',
+  },
+  'threadFollows.unfollow': {
+    en: 'Unfollow thread',
+    de: 'Thread nicht mehr folgen',
+    es: 'Dejar de seguir el hilo',
+    fr: 'Ne plus suivre le fil',
+    ja: 'スレッドのフォローを解除',
+    ar: 'إلغاء متابعة السلسلة',
+  },
+  'threadFollows.followed': {
+    en: 'You will be notified about new replies in this thread.',
+    de: 'Du wirst über neue Antworten in diesem Thread benachrichtigt.',
+    es: 'Recibirás notificaciones de las respuestas nuevas de este hilo.',
+    fr: 'Tu recevras une notification pour les nouvelles réponses dans ce fil.',
+    ja: 'このスレッドに新しい返信があると通知されます。',
+    ar: 'ستصلك إشعارات بالردود الجديدة في هذه السلسلة.',
+  },
+  'threadFollows.unfollowed': {
+    en: 'This thread will notify you only about replies that are addressed to you.',
+    de: 'In diesem Thread wirst du nur noch über Antworten an dich benachrichtigt.',
+    es: 'Este hilo solo te notificará las respuestas dirigidas a ti.',
+    fr: 'Ce fil ne te notifiera plus que les réponses qui te sont adressées.',
+    ja: 'このスレッドでは、あなた宛ての返信だけが通知されます。',
+    ar: 'لن تصلك من هذه السلسلة إلا إشعارات الردود الموجّهة إليك.',
+  },
+  'threadFollows.unfollowedInChannel': {
+    en: 'Replies in this thread will notify you only if they mention you.',
+    de: 'Über Antworten in diesem Thread wirst du nur noch benachrichtigt, wenn sie dich erwähnen.',
+    es: 'Solo recibirás notificaciones de las respuestas de este hilo que te mencionen.',
+    fr: 'Les réponses dans ce fil ne te seront notifiées que si elles te mentionnent.',
+    ja: 'このスレッドの返信は、あなたへのメンションがある場合だけ通知されます。',
+    ar: 'لن تصلك إشعارات بالردود في هذه السلسلة إلا إذا أشارت إليك.',
+  },
+  'threadFollows.replyCount': {
+    en: { one: '{count} reply', other: '{count} replies' },
+    de: { one: '{count} Antwort', other: '{count} Antworten' },
+    es: { one: '{count} respuesta', other: '{count} respuestas' },
+    fr: { one: '{count} réponse', other: '{count} réponses' },
+    ja: '返信{count}件',
+    ar: { one: 'رد واحد', two: 'ردّان', few: '{count} ردود', many: '{count} ردًا', other: '{count} رد' },
+  },
+  'threadFollows.newReplies': {
+    en: { one: '{count} new reply', other: '{count} new replies' },
+    de: { one: '{count} neue Antwort', other: '{count} neue Antworten' },
+    es: { one: '{count} respuesta nueva', other: '{count} respuestas nuevas' },
+    fr: { one: '{count} nouvelle réponse', other: '{count} nouvelles réponses' },
+    ja: '新しい返信{count}件',
+    ar: { one: 'رد جديد', two: 'ردّان جديدان', few: '{count} ردود جديدة', many: '{count} ردًا جديدًا', other: '{count} رد جديد' },
+  },
+  'threadFollows.wholeThread': {
+    en: 'Show the whole thread',
+    de: 'Ganzen Thread anzeigen',
+    es: 'Ver todo el hilo',
+    fr: 'Voir tout le fil',
+    ja: 'スレッド全体を表示',
+    ar: 'عرض السلسلة كاملة',
+  },
+} as const satisfies Texts;

@@ -1,0 +1,199 @@
+import { beforeAll, expect, test } from 'vitest';
+import { tokenOf } from '../../support/lived-in/log-in.ts';
+import { addLatency } from '../../support/slow-network.ts';
+import { signUp, userClient, type CreatedPost, type UserClient } from '../../support/user-client.ts';
+import { axeViolations, type Window } from '../../support/windows.ts';
+import type { Stage } from './stage.ts';
+
+const pollOptions = { timeout: 20_000 };
+const button = (window: Window, name: string) => window.getByRole('button', { name, exact: true });
+const link = (window: Window, name: string) => window.getByRole('link', { name, exact: true });
+const post = (window: Window, text: string) => window.locator('article[data-post]', { has: window.getByText(text, { exact: true }) });
+const marked = (window: Window) => window.locator('.new-mark + article .post-text').allInnerTexts();
+const pathOf = ({ url }: CreatedPost) => new URL(url).pathname;
+
+async function isOnScreen(window: Window, text: string): Promise<boolean> {
+  const box = (await post(window, text).count()) > 0 ? await post(window, text).boundingBox() : null;
+  return box !== null && box.y > 50 && box.y + box.height < 740;
+}
+
+export function threadActivity(stage: () => Stage): void {
+  let [marta, jonas] = [] as unknown as [UserClient, UserClient];
+  let memberCount = 0;
+
+  async function open({ token }: UserClient, path: string, width = 390): Promise<Window> {
+    const { system, windows } = stage();
+    await system.caughtUp();
+    const window = await windows.open({ viewport: { width, height: 800 } });
+    await window.logInWithToken(system.urls[0], token);
+    await window.goto(system.urls[0] + path);
+    return window;
+  }
+
+  /** Creates a channel with Marta, Jonas and a new member, who has no other channel. */
+  async function createCommittee() {
+    const [nina] = await signUp(stage().system.urls[0], `vote_nina${(memberCount += 1)}`);
+    const created = await marta.ask('mutation { createChannel(input: { name: "Committee", access: OPEN }) { channel { id } } }');
+    const channel: string = created.createChannel.channel.id;
+    for (const user of [jonas, nina]) await user.act('joinChannel', `id: "${channel}"`);
+    const activity = `{ channel(id: "${channel}") { viewerActivity { unreadThreads { threadId isUnread unreadReplyIds } } } }`;
+    return {
+      nina,
+      channel,
+      path: `/channels/${channel}`,
+      async postMany(count: number, prefix: string, inReplyTo?: string): Promise<CreatedPost[]> {
+        const posts: CreatedPost[] = [];
+        for (let at = 0; at < count; at++) posts.push(await jonas.post(`${prefix} ${at}`, inReplyTo ? { inReplyTo } : { channel }));
+        return posts;
+      },
+      async readAll(): Promise<void> {
+        await stage().system.caughtUp();
+        await nina.act('markChannelRead', `id: "${channel}"`);
+      },
+      async unreadIds(): Promise<string[]> {
+        const threads: { threadId: string; isUnread: boolean; unreadReplyIds: string[] }[] = (await nina.ask(activity)).channel
+          .viewerActivity.unreadThreads;
+        return threads.flatMap(({ threadId, isUnread, unreadReplyIds }) => (isUnread ? [threadId, ...unreadReplyIds] : unreadReplyIds));
+      },
+    };
+  }
+
+  beforeAll(async () => {
+    const [url] = stage().system.urls;
+    [marta, jonas] = await signUp(url, 'vote_marta', 'vote_jonas');
+    await userClient(url, 'asha', await tokenOf(url, 'asha')).ask('mutation { setChannelCreators(creators: EVERYONE) { __typename } }');
+  });
+
+  test('a reply in an old thread shows live in the list and on the page, and leads to the first new reply', async () => {
+    const { nina, channel, path, postMany, readAll, unreadIds } = await createCommittee();
+    const budget = await marta.post('The budget', { channel });
+    const opinions = await postMany(55, 'Opinion', budget.id);
+    await postMany(22, 'Notice');
+    await readAll();
+    const [phone, desktop] = [await open(nina, path), await open(nina, '/channels', 1280)];
+    await Promise.all([post(phone, 'Notice 21').waitFor(), desktop.getByRole('heading', { name: 'Your channels' }).waitFor()]);
+
+    const vote = await marta.post('We vote tonight', { inReplyTo: opinions[53]!.id });
+    await jonas.post('Yes', { inReplyTo: vote.id });
+    await desktop.locator('.channel-list').getByText('2 new replies The budget').waitFor();
+    await link(desktop, 'Committee 1 unread').waitFor();
+    await link(phone, 'Channels 1 unread').waitFor();
+    await link(phone, '2 new replies The budget').waitFor();
+    for (const window of [phone, desktop]) expect(await axeViolations(window, 'main')).toEqual([]);
+
+    await link(phone, '2 new replies The budget').click();
+    await expect.poll(() => isOnScreen(phone, 'We vote tonight'), pollOptions).toBe(true);
+    await expect.poll(unreadIds, pollOptions).toEqual([]);
+    await link(desktop, 'Channels').waitFor();
+    expect(await marked(phone)).toEqual(['We vote tonight', 'Yes']);
+    expect(await phone.locator('.thread-size').textContent()).toBe('57 replies 2 new replies');
+    expect(await axeViolations(phone, '[data-line]:has(.new-mark)')).toEqual([]);
+    await phone.goBack();
+    await post(phone, 'Notice 21').waitFor();
+    expect([await phone.locator('.older-news').count(), phone.complaints, desktop.complaints]).toEqual([0, [], []]);
+  });
+
+  test('Home and the channel count replies at every depth, also as they arrive', async () => {
+    const { nina, channel, path } = await createCommittee();
+    const first = await marta.post('The trip', { channel });
+    const second = await jonas.post('By train', { inReplyTo: first.id });
+    const third = await marta.post('Which one?', { inReplyTo: second.id });
+    const windows = [await open(nina, '/'), await open(nina, path)];
+    for (const window of windows) await post(window, 'The trip').getByRole('button', { name: 'Reply, 2' }).waitFor();
+    await jonas.post('The early one', { inReplyTo: third.id });
+    for (const window of windows) await post(window, 'The trip').getByRole('button', { name: 'Reply, 3' }).waitFor();
+    await link(windows[1]!, '3 new replies').click();
+    await link(windows[1]!, 'Channels').waitFor();
+  });
+
+  test('a channel marks only the posts on screen, in one call, and then lists those that were not reached', async () => {
+    const { nina, path, postMany, unreadIds } = await createCommittee();
+    const notices = await postMany(12, 'Notice');
+    const window = await open(nina, '/channels');
+    const calls: string[] = [];
+    window.on('request', (request) => void (request.postData()?.includes('markPostsRead') && calls.push(request.url())));
+    await window.getByRole('link', { name: /^Committee.*unread/ }).click();
+    await expect.poll(unreadIds, pollOptions).not.toContain(notices[11]!.id);
+    expect(await unreadIds()).toEqual(expect.arrayContaining(notices.slice(0, 6).map(({ id }) => id)));
+    expect([calls.length, (await marked(window)).length]).toEqual([1, 12]);
+
+    const later = await open(nina, path);
+    await later
+      .getByRole('link', { name: /^New post Notice/ })
+      .first()
+      .waitFor();
+    expect(await later.locator('.older-news li').count()).toBe(3);
+    await later.getByRole('button', { name: /more unread threads/ }).click();
+    await link(later, 'New post Notice 0').waitFor();
+    await post(window, 'Notice 0').scrollIntoViewIfNeeded();
+    await expect.poll(unreadIds, pollOptions).not.toContain(notices[0]!.id);
+  });
+
+  test('a thread marks only the replies on screen, and the page of one reply leads to the others', async () => {
+    const { nina, channel, postMany, unreadIds } = await createCommittee();
+    const first = await marta.post('The menu', { channel });
+    const dishes = await postMany(12, 'Dish', first.id);
+    const window = await open(nina, pathOf(dishes[11]!));
+    await expect.poll(unreadIds, pollOptions).not.toContain(dishes[11]!.id);
+    await window.getByText('12 replies 11 new replies').waitFor();
+    await link(window, 'Show the whole thread').click();
+    await expect.poll(unreadIds, pollOptions).not.toContain(dishes[0]!.id);
+    expect(await unreadIds()).toContain(dishes[10]!.id);
+  });
+
+  test('Home marks only the post that is opened, even if the connection is lost, and one button clears the rest', async () => {
+    const { nina, postMany, unreadIds } = await createCommittee();
+    const [older, newer] = await postMany(2, 'Notice');
+    const window = await open(nina, '/');
+    await post(window, 'Notice 0').scrollIntoViewIfNeeded();
+    await window.route('**/graphql', (route) => (route.request().postData()?.includes('markPostsRead') ? route.abort() : route.fallback()));
+    const failure = window.waitForEvent('requestfailed', (request) => request.postData()?.includes('markPostsRead') ?? false);
+    await window.getByText('Notice 1').click();
+    await failure;
+    expect(await unreadIds()).toEqual([newer!.id, older!.id]);
+    await window.unrouteAll();
+    await window.evaluate(`dispatchEvent(new Event('online'))`);
+    await expect.poll(unreadIds, pollOptions).toEqual([older!.id]);
+
+    await link(window, 'Channels 1 unread').click();
+    await button(window, 'Mark all as read').click();
+    await link(window, 'Channels').waitFor();
+    expect([await unreadIds(), await button(window, 'Mark all as read').count()]).toEqual([[], 0]);
+  });
+
+  test('nothing on a channel’s page jumps when its unread threads arrive after its posts', async () => {
+    const { nina, channel, path, postMany, readAll } = await createCommittee();
+    const threads = await postMany(6, 'Topic');
+    await readAll();
+    for (const { id } of threads) await marta.post('Agreed', { inReplyTo: id });
+    await marta.post('The newest', { channel });
+    const window = await open(nina, '/channels');
+    await window.addInitScript(`globalThis.shift = 0;
+      new PerformanceObserver((list) => list.getEntries().forEach(({ value }) => (shift += value))).observe({ type: 'layout-shift' })`);
+    await addLatency(window, /\/graphql/, (body) => (body.includes('unreadThreads') ? 600 : 50));
+    await window.goto(stage().system.urls[0] + path);
+    await window.locator('.older-news').waitFor();
+    expect(await isOnScreen(window, 'The newest')).toBe(true);
+    expect(
+      await window.evaluate('new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(() => resolve(shift))))'),
+    ).toBeLessThan(0.05);
+  });
+
+  test('a thread outside channels can be followed, which marks its new replies, and muting is offered after unfollowing', async () => {
+    const { nina } = await createCommittee();
+    const first = await marta.post('Who has a ladder?');
+    await nina.post('Not me', { inReplyTo: first.id });
+    const window = await open(nina, pathOf(first));
+    await button(window, 'Mute thread').click();
+    await button(window, 'Unmute thread').waitFor();
+    await button(window, 'Follow thread').click();
+    await button(window, 'Unfollow thread').waitFor();
+    expect(await window.locator('.thread-bar button').allInnerTexts()).toEqual(['Unfollow thread']);
+    await jonas.post('I have one', { inReplyTo: first.id });
+    await window.getByText('2 replies 1 new reply').waitFor();
+    expect(await marked(window)).toEqual(['I have one']);
+    await button(window, 'Unfollow thread').click();
+    await button(window, 'Mute thread').waitFor();
+    expect(await nina.ask(`{ post(id: "${first.id}") { viewerFollowsThread } }`)).toEqual({ post: { viewerFollowsThread: false } });
+  });
+}
