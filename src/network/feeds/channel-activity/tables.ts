@@ -42,6 +42,6 @@ export const repliedThreads = readModelTable({
       inReplyTo && details?.channel && !history ? { thread_id: postId, channel_id: details.channel.id } : [],
   },
   completedBy: `select distinct on (1) ${threadOf('batch.thread_id', 'schema')}, channel_id, place from batch order by 1, place desc`,
-  upserts: ['place'],
+  upserts: ['channel_id', 'place'],
   onAccountDeletion: { keepBecause: 'it does not identify any user' },
 });
