@@ -21,3 +21,9 @@ export function channelNotificationMessage(kind: DescribedKind, isNamed: boolean
   if (kind === 'JOINED_BY_LINK' && !isNamed) return 'channelNotices.someoneJoinedByLink';
   return kind === 'CHANNEL_INVITATION' && !isNamed ? 'channelNotices.invitationFromSite' : messages[kind];
 }
+
+/** The query string of the channel's page on which a manager can act on the notification. */
+export function channelNotificationQuery(kind: string): string {
+  if (kind === 'JOINED_BY_LINK') return '?people=member';
+  return kind === 'CHANNEL_REQUEST' ? '?people=requested' : '';
+}

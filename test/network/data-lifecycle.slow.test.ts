@@ -266,6 +266,7 @@ async function runChannel({ node }: WholeSystem, handle: (typeof handles)[number
     idOf(guest),
   );
   for (const code of ['kept', 'revoked']) await execute('CreateChannelLink', { by: me, code, now: 0, expiresAt: Date.now() + 86_400_000 });
+  await execute('UseChannelLink', { userId: other, code: 'kept' });
   await execute('PinChannelPost', { by: me, postId: removedId, pinned: true, deleted: [], logged: true });
   const revertId = newId();
   await execute('RequestChannelRevert', { revertId, managerId: other, since: 0, ineligible: [] });

@@ -12,6 +12,7 @@ import { signUp, userClient, type CreatedPost, type UserClient } from '../suppor
 import { eventually } from '../support/wait-for.ts';
 import { startWholeSystem, type WholeSystem } from '../support/whole-system.ts';
 import { fieldsOf, forgetRoutes, pathsOf, walk, type Values } from './canary-walk.ts';
+import { createLink } from './content/channel-links/links.ts';
 
 // The canary test for private channels. Ada manages two, and writes in them. Outsiders must find none of their posts or images, and must not
 // learn that `fellow` is a member. The tests share state and must run in order.
@@ -90,6 +91,10 @@ async function setUpChannels(): Promise<void> {
   for (const input of ['name: "Committee", access: APPROVAL', 'name: "canarytitle", access: INVITATION']) {
     const { id } = (await ada.ask(`mutation { createChannel(input: { ${input} }) { channel { id } } }`)).createChannel.channel;
     channelIds.push(id);
+    // A link is a secret, and it lists those who have used it.
+    const { code } = await createLink(ada, id);
+    secretIds.set(code, 'canarylink');
+    await act(fellow, 'joinChannelByLink', `code: "${code}"`);
     for (const user of [fellow, readerOf('member'), readerOf('expelled')]) {
       await act(ada, 'setChannelRole', `id: "${id}", user: "${user.handle}", role: INVITED`);
       await act(user, 'joinChannel', `id: "${id}"`);

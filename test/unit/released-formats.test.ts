@@ -17,6 +17,8 @@ const newFields: Readonly<Record<string, Command>> = {
   'CorrectPost.restores': { type: 'CorrectPost', restores: true } as Command,
   'MigrateProfile.profile.bot': { type: 'MigrateProfile', profile: { bot: false } } as Command,
   'RegisterUser.profile.bot': { type: 'RegisterUser', profile: { bot: true } } as Command,
+  'RegisterUser.linkCode': { type: 'RegisterUser', linkCode: 'a' } as Command,
+  'CreateChannelLink.uses': { type: 'CreateChannelLink', uses: 1 } as Command,
   'AdmitByLink.formerRole': { type: 'AdmitByLink', formerRole: 'NONE' } as unknown as Command,
   'AdmitToChannel.formerRole': { type: 'AdmitToChannel', formerRole: 'NONE' } as unknown as Command,
   'SetChannelRole.formerRole': { type: 'SetChannelRole', formerRole: 'NONE' } as unknown as Command,

@@ -39,7 +39,12 @@ export const anonymousFields: ReadonlySet<string> = new Set([
 ]);
 
 /** Like `anonymousFields`, but closed with `--backend-only`, which has neither invitations nor apps. */
-export const anonymousSiteFields: ReadonlySet<string> = new Set(['Query.appRequest', 'Query.invitationValid', 'Query.inviterName']);
+export const anonymousSiteFields: ReadonlySet<string> = new Set([
+  'Query.appRequest',
+  'Query.channelLink',
+  'Query.invitationValid',
+  'Query.inviterName',
+]);
 
 /** These return the caller's own account or post, or null. Nothing below them is restricted. */
 export const ownContentFields: ReadonlySet<string> = new Set(['Query.viewer', 'RecordEntry.post', 'SessionPayload.user']);

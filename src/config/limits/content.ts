@@ -60,6 +60,10 @@ export const contentLimits = {
   channelLinksMax: 20,
   /** Days that such a link can be valid. This bounds the harm of a forgotten one. */
   channelLinkDaysMax: 30,
+  /** The highest limit on the uses of such a link. The channel's actor keeps the ids of a limited link's users. */
+  channelLinkUsesMax: 500,
+  /** The users that such a link lists. It counts all of them. */
+  channelLinkUsersListedMax: 500,
   /** Default channels. A new member joins all of them in one commit. */
   defaultChannelsMax: 10,
   /** Channels in an invitation to the site. */

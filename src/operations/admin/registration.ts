@@ -35,7 +35,7 @@ export const listInvitationsOperation = defineOperation('list-invitations', {}, 
   const found = await listOpenInvitations(caller);
   const handles = await listIssuerHandles(caller, found);
   return {
-    invitations: found.map(({ issuerId: _id, channelIds: _ids, ...invitation }, index) => ({
+    invitations: found.map(({ issuerId: _id, channelIds: _ids, isLink: _isLink, ...invitation }, index) => ({
       ...invitation,
       createdBy: handles[index] ?? null,
     })),

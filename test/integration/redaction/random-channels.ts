@@ -20,6 +20,8 @@ const applicant = ({ all, pick, state, otherId }: Turn) =>
 
 const revertStep = ({ state }: Turn) => ({ revertId: state.revert?.id ?? 'none', undoes: 1 });
 
+const useOfLink = ({ state, pick, otherId }: Turn) => ({ code: pick(state.channelLinks ?? [])?.code, userId: otherId });
+
 /** The commands that a channel's actor receives. `turn.state` is that of the channel. */
 export const channelGenerators: Partial<Record<Command['type'], (turn: Turn) => object | undefined>> = {
   CreateChannel: (turn) => ({
@@ -45,10 +47,13 @@ export const channelGenerators: Partial<Record<Command['type'], (turn: Turn) => 
     code: `code${all('ChannelLinkCreated').length}`,
     now: oneIn(5) ? 2 : 0,
     expiresAt: 1,
+    ...(oneIn(2) && { uses: 2 }),
     by: own('ChannelManagerAdded')?.userId,
   }),
   RevokeChannelLink: ({ own }) => own('ChannelLinkCreated'),
-  AdmitByLink: ({ own, otherId }) => ({ ...own('ChannelLinkCreated'), userId: otherId }),
+  AdmitByLink: useOfLink,
+  UseChannelLink: useOfLink,
+  AdmitGuestByLink: useOfLink,
   AdmitGuest: ({ own, otherId }) => ({ userId: otherId, inviterId: own('ChannelManagerAdded')?.userId ?? otherId }),
   UseChannelInvitation: ({ own, otherId }) => ({ ...own('ChannelInvitationSent'), senderId: otherId }),
   LeaveChannel: (turn) => ({ userId: applicant(turn), absent: [], byOperator: true, declines: true, senderId: turn.otherId }),

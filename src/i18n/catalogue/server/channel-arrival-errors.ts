@@ -2,12 +2,12 @@ import type { Texts } from '../../text.ts';
 
 export const channelArrivalErrorTexts = {
   'error.channelLinkInvalid': {
-    en: 'This link has expired or was revoked. Ask a manager of the channel for a new one.',
-    de: 'Dieser Link ist abgelaufen oder wurde widerrufen. Bitte die Leitung des Kanals um einen neuen.',
-    es: 'Este enlace ha caducado o fue revocado. Pide uno nuevo a un gestor del canal.',
-    fr: 'Ce lien a expiré ou a été révoqué. Demandes-en un nouveau à un gestionnaire du canal.',
-    ja: 'このリンクは期限切れか、取り消されています。チャンネルのマネージャーに新しいリンクを依頼してください。',
-    ar: 'انتهت صلاحية هذا الرابط أو أُلغي. اطلب رابطًا جديدًا من أحد مديري القناة.',
+    en: 'This link has expired, is used up or was revoked. Ask a manager of the channel for a new one.',
+    de: 'Dieser Link ist abgelaufen, aufgebraucht oder wurde widerrufen. Bitte die Leitung des Kanals um einen neuen.',
+    es: 'Este enlace ha caducado, se ha agotado o fue revocado. Pide uno nuevo a un gestor del canal.',
+    fr: 'Ce lien a expiré, est épuisé ou a été révoqué. Demandes-en un nouveau à un gestionnaire du canal.',
+    ja: 'このリンクは期限切れか、使用回数の上限に達したか、取り消されています。チャンネルのマネージャーに新しいリンクを依頼してください。',
+    ar: 'انتهت صلاحية هذا الرابط أو استُنفدت مرات استخدامه أو أُلغي. اطلب رابطًا جديدًا من أحد مديري القناة.',
   },
   'error.channelLinkOutdated': {
     en: 'Your membership, request or invitation ended after this link was created. Ask a manager for a new one.',

@@ -20,6 +20,8 @@ export interface Admission {
   readonly userId: UserId;
   /** Set if the first step may be missing. */
   readonly inviterId?: UserId | null;
+  /** Set if that step rests on a link, instead of the inviter's role. */
+  readonly linkCode?: string | null;
 }
 
 export type AdmissionServices = Pick<NetworkServices, 'database' | 'commands' | 'logId' | 'logTail' | 'caughtUp'>;
@@ -28,12 +30,13 @@ export type AdmissionServices = Pick<NetworkServices, 'database' | 'commands' | 
  * Returns once the read model shows the outcome.
  * @throws TIMEOUT, OVERLOADED, NOT_CAUGHT_UP
  */
-export async function completeAdmission(services: AdmissionServices, { channelId, userId, inviterId }: Admission): Promise<void> {
+export async function completeAdmission(services: AdmissionServices, { channelId, userId, inviterId, linkCode }: Admission): Promise<void> {
   async function send(to: UserId, command: Command, id?: string): Promise<boolean> {
     const { reply, commandId } = await services.commands.send(to, command, id === undefined ? {} : { commandId: id as CommandId });
     return toCommandResult(reply, commandId).accepted;
   }
-  if (inviterId) await send(channelId, { type: 'AdmitGuest', userId, inviterId }, `guest-${userId}`);
+  if (linkCode) await send(channelId, { type: 'AdmitGuestByLink', userId, code: linkCode }, `guest-${userId}`);
+  else if (inviterId) await send(channelId, { type: 'AdmitGuest', userId, inviterId }, `guest-${userId}`);
   await waitForLogTail(services);
   const [admission] = await services.database.query<{ place: string; isMember: boolean }>({
     name: 'channel-admission',
@@ -49,8 +52,8 @@ export async function completeAdmission(services: AdmissionServices, { channelId
 }
 
 /** A suspended user or channel would refuse the commands, so its admissions wait for the end of the suspension. */
-const selectUnfinished = `select channel_id as "channelId", user_id as "userId", inviter_id as "inviterId" from ${live}.channel_admissions admission
-  where (${isInactive('admission.user_id')} or ${isInactive('admission.channel_id')}) is not true`;
+const selectUnfinished = `select channel_id as "channelId", user_id as "userId", inviter_id as "inviterId", link_code as "linkCode"
+  from ${live}.channel_admissions admission where (${isInactive('admission.user_id')} or ${isInactive('admission.channel_id')}) is not true`;
 
 /** Admits a new member to the private channels of their invitation. */
 export async function admitGuest(services: AdmissionServices, userId: UserId): Promise<void> {

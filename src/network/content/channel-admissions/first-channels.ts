@@ -1,3 +1,4 @@
+import { toCommandResult } from '../../../gateway/send-command.ts';
 import type { FirstChannels } from '../../identity/registration/first-channels.ts';
 import type { NetworkServices } from '../../model/context.ts';
 import { findChannels } from '../channels/queries.ts';
@@ -11,6 +12,10 @@ export function createFirstChannels(services: AdmissionServices & Pick<NetworkSe
     findDefaults: () => findDefaultChannels(services),
     findOffered: (issuerId, ids) => findOfferedChannels(database, issuerId, ids),
     findStillOffered: (issuerId, ids, code) => findStillOffered(database, issuerId, ids, code),
+    async useLink(channelId, code, userId) {
+      const { reply, commandId } = await services.commands.send(channelId, { type: 'UseChannelLink', userId, code }, {});
+      return toCommandResult(reply, commandId).accepted;
+    },
     async hasPrivate(ids) {
       const channels = await findChannels(database, ids);
       return ids.some((id) => channels.get(id)?.access !== 'OPEN');

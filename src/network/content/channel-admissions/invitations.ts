@@ -1,13 +1,15 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { OfferedChannels } from '../../identity/registration/first-channels.ts';
-import type { Invitation } from '../../identity/registration/invitations/store.ts';
+import { findInvitedChannels, type Invitation } from '../../identity/registration/invitations/store.ts';
 import type { Context } from '../../model/context.ts';
 import type { ChannelRow } from '../../model/values/channel.ts';
 import { findChannels } from '../channels/queries.ts';
 import { findMemberships } from '../channels/role-queries.ts';
 import { findView } from '../channels/service/access.ts';
-import { invitationIdOf } from '../../identity/registration/invitations/codes.ts';
+import { invitationIdOf, normalizeCode } from '../../identity/registration/invitations/codes.ts';
+import { isInvitationValid } from '../../identity/registration/service/register.ts';
+import { viewerOf } from '../../../gateway/context.ts';
 import { live } from '../../model/sql/live-schema.ts';
 
 /**
@@ -38,7 +40,17 @@ export async function findStillOffered(db: Queryable, issuerId: UserId, ids: rea
   return { openIds, privateIds: privateIds.filter((id) => managedSince.some((row) => row.id === id)) };
 }
 
-export async function listInvitationChannels(context: Context, { channelIds }: Invitation): Promise<ChannelRow[]> {
+export async function listInvitationChannels(context: Context, { channelIds }: Pick<Invitation, 'channelIds'>): Promise<ChannelRow[]> {
   const views = await Promise.all(channelIds.map((id) => findView(context, id)));
   return views.flatMap((view) => view?.channel ?? []);
+}
+
+/**
+ * An invitation admits only new accounts, so a member learns of no channel that they could not find without it.
+ * @throws UNAUTHENTICATED
+ */
+export async function listChannelsOfCode(context: Context, code: string): Promise<ChannelRow[]> {
+  viewerOf(context);
+  if (!(await isInvitationValid(context, code))) return [];
+  return listInvitationChannels(context, { channelIds: await findInvitedChannels(context.services, normalizeCode(code)) });
 }

@@ -16,20 +16,23 @@ const admissions = readModelTable({
     place: 'bigint not null',
     // Set for the guest of a site invitation, whom the channel may not have heard of yet.
     inviter_id: 'uuid',
+    // Set if that guest signed up with a link to the channel.
+    link_code: 'text',
     // Milliseconds since the epoch.
     began_at: 'bigint not null',
   },
   key: ['channel_id', 'user_id'],
   indexes: { channel_admissions_by_user: '(user_id)' },
   addedBy: {
-    ChannelAdmissionRequested: ({ channelId, inviterId }, { user, time }) => ({
+    ChannelAdmissionRequested: ({ channelId, inviterId, linkCode = null }, { user, time }) => ({
       channel_id: channelId,
       user_id: user,
       inviter_id: inviterId,
+      link_code: linkCode,
       began_at: time,
     }),
     ChannelInvitationSent: ({ userId, admitsAs }, { user, time }) =>
-      admitsAs ? { channel_id: user, user_id: userId, inviter_id: null, began_at: time } : [],
+      admitsAs ? { channel_id: user, user_id: userId, inviter_id: null, link_code: null, began_at: time } : [],
   },
   unless: [wasDeleted('new.user_id'), wasDeleted('new.channel_id')],
   removedBy: { FollowerAccepted: toRow, FollowerRemoved: toRow },

@@ -2,13 +2,13 @@ import type { Feature } from '../../model/feature.ts';
 import { channelLinkCommands } from './commands.ts';
 import { channelLinkErrors } from './errors.ts';
 import { channelLinkEvents } from './events.ts';
-import { channelLinks } from './table.ts';
+import { channelLinkTables } from './tables.ts';
 
 export const channelLinksFeature: Feature<'channelLinks'> = {
   events: channelLinkEvents,
   commands: [channelLinkCommands],
   errors: channelLinkErrors,
-  tables: [channelLinks],
+  tables: channelLinkTables,
   resolvers: () => import('./resolvers.ts'),
   export: { noneBecause: 'a link is a secret of its channel' },
 };

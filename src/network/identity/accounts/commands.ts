@@ -69,7 +69,7 @@ function toProfileEvents({ bio, data, bot, locked, joinedAt }: ProductProfile = 
 const registerUser = defineCommand('RegisterUser', {
   rateLimit: 'unlimited',
   format: 3,
-  requiredFormat: ({ profile }) => profile?.bot && 10,
+  requiredFormat: ({ profile, linkCode }) => (profile?.bot || linkCode ? 10 : undefined),
   fields: {
     handle: field.id(parseHandle),
     name: field.text.where((name) => name.length <= nameLengthMax),
@@ -88,6 +88,8 @@ const registerUser = defineCommand('RegisterUser', {
     channelIds: field.userId.list(limits.defaultChannelsMax + limits.invitationChannelsMax).optional(),
     /** The private channels of the inviter, which have yet to admit the user. */
     privateChannelIds: field.userId.list(limits.invitationChannelsMax).optional(),
+    /** The user has signed up with this link to the private channel. */
+    linkCode: field.nonEmptyText.optional(),
   },
   // Handles are unique only if each is registered in the stream derived from it.
   ownerOf: ({ handle }, namespace) => userIdOf(handle, namespace),
@@ -96,7 +98,7 @@ const registerUser = defineCommand('RegisterUser', {
     const { handle, name, passwordHash, identity, externalId, profile, inviterId, isWelcomed } = command;
     if (state.registered) return reject('handle-taken');
     const registered = { type: 'UserRegistered', handle, name, passwordHash } as const;
-    const joined = channelEvents(command.channelIds, command.privateChannelIds, inviterId);
+    const joined = channelEvents(command.channelIds, command.privateChannelIds, inviterId, command.linkCode);
     if (externalId !== undefined)
       return accept(registered, { type: 'ExternalIdLinked', externalId }, ...toProfileEvents(profile), ...joined);
     const linked = identity === undefined ? [] : [{ type: 'IdentityLinked', identity } as const];
@@ -110,9 +112,16 @@ const welcomeEvents = (inviterId: UserId | undefined): UserEvent[] => [
   ...(inviterId === undefined ? [] : [{ type: 'UserFollowed', followeeId: inviterId } as const]),
 ];
 
-const channelEvents = (openIds: readonly UserId[] = [], privateIds: readonly UserId[] = [], inviterId?: UserId): UserEvent[] => [
+const channelEvents = (
+  openIds: readonly UserId[] = [],
+  privateIds: readonly UserId[] = [],
+  inviterId?: UserId,
+  linkCode?: string,
+): UserEvent[] => [
   ...openIds.map((followeeId) => ({ type: 'UserFollowed', followeeId }) as const),
-  ...(inviterId === undefined ? [] : privateIds.map((channelId) => ({ type: 'ChannelAdmissionRequested', channelId, inviterId }) as const)),
+  ...(inviterId === undefined
+    ? []
+    : privateIds.map((channelId) => ({ type: 'ChannelAdmissionRequested', channelId, inviterId, ...(linkCode && { linkCode }) }) as const)),
 ];
 
 export type RegisterUser = CommandOf<typeof registerUser>;

@@ -13,6 +13,11 @@ export interface FirstChannels {
   findOffered(issuerId: UserId | null, channelIds: readonly UserId[]): Promise<OfferedChannels>;
   /** Like `findOffered`, for an invitation that is being used. `code` must be normalized. */
   findStillOffered(issuerId: UserId, channelIds: readonly UserId[], code: string): Promise<OfferedChannels>;
+  /**
+   * Takes a use of the channel's link for someone who is about to sign up. A retry takes no second one. Returns false if none is left.
+   * @throws TIMEOUT, OVERLOADED
+   */
+  useLink(channelId: UserId, code: string, userId: UserId): Promise<boolean>;
   hasPrivate(channelIds: readonly UserId[]): Promise<boolean>;
   /** Admits a new member to the private channels of their invitation. If it fails, a job does so. */
   admitGuest(userId: UserId): Promise<void>;

@@ -56,7 +56,8 @@ export const resolvers = {
   Invitation: {
     code: (invitation, _, context) => getShownCode(context, invitation),
     isCodeHidden: (invitation, _, context) => isCodeHidden(context, invitation),
-    url: async (invitation, _, context) => invitationUrl({ code: await getShownCode(context, invitation) }, context.clientInfo.publicUrl),
+    url: async (invitation, _, context) =>
+      invitationUrl({ ...invitation, code: await getShownCode(context, invitation) }, context.clientInfo.publicUrl),
     usedBy: (invitation, _, context) => listInvitedHandles(context, invitation),
     createdBy: async ({ issuerId }, _, { loaders }) => issuerId && (await loaders.users.load(issuerId))?.handle,
   },

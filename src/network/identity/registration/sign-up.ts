@@ -12,7 +12,7 @@ import type { Position } from '../../../events/position.ts';
 import { enforceAttemptLimit } from '../accounts/check-password.ts';
 import type { RegisterUser } from '../accounts/commands.ts';
 import { createApplication, findApplication, removeApplication, type Applicant, type Application } from './applications.ts';
-import { isInvited, redeemInvitation, type Invitation } from './invitations/store.ts';
+import { isInvited, redeemInvitation } from './invitations/store.ts';
 import { notifyStaffOfApplication } from './mails.ts';
 import { smallCommunity } from '../../instance/small-community/setting.ts';
 import { rethrowAsApiError } from '../../model/settings/append-failure.ts';
@@ -80,14 +80,9 @@ export async function signUp(context: Context, request: SignUpRequest): Promise<
   if (isHeld && !((await request.ownsApplication?.(application)) ?? isDeepStrictEqual(application.command, command))) return handleTaken();
   if (mustApply) return isHeld ? fail('application-pending') : submitApplication(context, { handle, name, reason, mailbox, command });
 
-  const redeemed = code ? await redeemInvitation(services, code, userId) : undefined;
-  if (code && !redeemed && mode !== 'OPEN') return invitationInvalid();
-  const result = await createAccount(
-    context,
-    userId,
-    { ...command, ...(redeemed && (await toGuestFields(services, redeemed))) },
-    commandId,
-  );
+  const guest = code ? await redeem(services, code, userId) : undefined;
+  if (code && !guest && mode !== 'OPEN') return invitationInvalid();
+  const result = await createAccount(context, userId, { ...command, ...guest }, commandId);
   if (application) await removeApplication(services, application.id);
   return result;
 }
@@ -116,13 +111,21 @@ export async function createAccount(
   return { ok: true, userId, commandId: result.commandId, position: result.position, repeated: result.repeated };
 }
 
-/** The inviter may have lost a channel since they created the invitation. */
-async function toGuestFields(
-  { firstChannels }: NetworkServices,
-  { code, issuerId, channelIds }: Pick<Invitation, 'code' | 'issuerId' | 'channelIds'>,
-): Promise<Pick<RegisterUser, 'inviterId' | 'channelIds' | 'privateChannelIds'>> {
+type GuestFields = Pick<RegisterUser, 'inviterId' | 'channelIds' | 'privateChannelIds' | 'linkCode'>;
+
+/** Takes a use of the invitation, and then of its link. Returns undefined if either refuses. */
+async function redeem(services: NetworkServices, input: string, userId: UserId): Promise<GuestFields | undefined> {
+  const { firstChannels } = services;
+  const redeemed = await redeemInvitation(services, input, userId);
+  if (redeemed === undefined) return undefined;
+  const { code, issuerId, channelIds, isLink } = redeemed;
   if (issuerId === null) return {};
   if (channelIds.length === 0) return { inviterId: issuerId };
+  if (isLink) {
+    const joined = (await firstChannels.hasPrivate(channelIds)) ? { privateChannelIds: channelIds, linkCode: code } : { channelIds };
+    return (await firstChannels.useLink(channelIds[0]!, code, userId)) ? { inviterId: issuerId, ...joined } : undefined;
+  }
+  // The inviter may have lost a channel since they created the invitation.
   const { openIds, privateIds } = await firstChannels.findStillOffered(issuerId, channelIds, code);
   return {
     inviterId: issuerId,

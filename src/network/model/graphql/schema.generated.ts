@@ -227,6 +227,8 @@ export interface CreateChannelInput {
 export interface CreateChannelLinkInput {
   readonly id: string;
   readonly days: number;
+  readonly uses?: number | null;
+  readonly allowSignUp: boolean;
 }
 
 export interface CreateFilterInput {
@@ -1101,7 +1103,11 @@ export interface ObjectTypes {
     readonly code: string;
     readonly createdBy?: Source<'User'> | null;
     readonly expiresAt: number;
+    readonly signUpsLeft: number;
     readonly url: string;
+    readonly used: number;
+    readonly usedBy: ReadonlyArray<string>;
+    readonly uses?: number | null;
   };
   ChannelLinkPayload: {
     readonly link?: Source<'ChannelLink'> | null;
@@ -2145,6 +2151,7 @@ export interface ObjectTypes {
     readonly homeBackfill?: Source<'Backfill'> | null;
     readonly homeTimeline: Source<'PostConnection'>;
     readonly identityProvider?: string | null;
+    readonly invitationChannels: ReadonlyArray<Source<'InvitationChannel'>>;
     readonly invitationValid: boolean;
     readonly invitations: ReadonlyArray<Source<'Invitation'>>;
     readonly inviterName?: string | null;
@@ -3447,6 +3454,9 @@ export interface FieldArguments {
     readonly before?: string | null;
     readonly atLeast?: Position | null;
     readonly own: boolean | null;
+  };
+  'Query.invitationChannels': {
+    readonly code: string;
   };
   'Query.invitationValid': {
     readonly code: string;

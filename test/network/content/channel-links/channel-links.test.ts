@@ -8,8 +8,8 @@ import { directWrites } from '../../../support/direct-writes.ts';
 import { gql, gqlResponse } from '../../../support/graphql-client.ts';
 import type { Member } from '../../../support/moderated-site.ts';
 import { eventually } from '../../../support/wait-for.ts';
-import { homeOf, useClubSite } from '../channels/club-site.ts';
-import { createLink, useLink } from './links.ts';
+import { channelNotificationsOf, homeOf, useClubSite } from '../channels/club-site.ts';
+import { createLink, linkNoticesOf, useLink } from './links.ts';
 import { everyInclusion } from '../../../../src/network/feeds/notifications/notification.ts';
 import { readNotifications } from '../../../../src/network/feeds/notifications/queries.ts';
 
@@ -17,6 +17,9 @@ const { site, join, openClub } = useClubSite();
 
 const previewQuery = (code: string) => `{ channelLink(code: "${code}") { name description viewerRole createdBy { handle } } }`;
 const preview = async (code: string) => (await gql(site.system.urls[0], previewQuery(code))).channelLink;
+
+const startOf = async (user: Member): Promise<string> =>
+  (await user.ask('{ notifications { pageInfo { position } } }')).notifications.pageInfo.position;
 
 async function openWithLink(access: Parameters<typeof openClub>[0] = 'INVITATION') {
   const club = await openClub(access, 'description: "Minutes"');
@@ -46,6 +49,40 @@ test('concurrent uses by one person leave a member, and no request', async () =>
   expect(await club.read(club.manager, 'requestCount')).toEqual({ requestCount: 0 });
 });
 
+test.each(['INVITATION', 'OPEN'] as const)(
+  'a limit holds for 25 people at once, and leaving gives no use back, with the access %s',
+  async (access) => {
+    const club = await openClub(access);
+    const { code } = await createLink(club.manager, club.id, 'uses: 3');
+    expect(await useLink(club.ann, code), 'a member takes no use').toBe('ok');
+    const users = await Promise.all(Array.from({ length: 25 }, () => join()));
+    const results = await Promise.all(users.map((user) => useLink(user, code)));
+    expect(results.toSorted()).toEqual([...Array(22).fill('channel-link-invalid'), 'ok', 'ok', 'ok']);
+    const admitted = users.filter((_, index) => results[index] === 'ok');
+    expect(await useLink(admitted[0]!, code), 'a retry').toBe('ok');
+    await club.act(admitted[0]!, 'leaveChannel');
+    expect([await preview(code), await useLink(club.outsider, code)]).toEqual([null, 'channel-link-invalid']);
+    const { memberCount, links } = await club.read(club.manager, 'memberCount links { uses used usedBy }');
+    expect([memberCount, links]).toMatchObject([5, [{ uses: 3, used: 3 }]]);
+    expect(links[0].usedBy.toSorted()).toEqual(admitted.map(({ handle }) => handle).toSorted());
+  },
+);
+
+test('a link’s creator is told who joins a private channel, even if they leave or block the creator', async () => {
+  const { id, code, manager, ann, outsider, act, read, setRole } = await openWithLink();
+  await setRole(ann, 'MANAGER');
+  const live = manager.listen(`notifications(includeModeration: true, since: "${await startOf(manager)}") { node { kind } }`);
+  const before = await channelNotificationsOf(manager);
+  await useLink(outsider, code);
+  await eventually(() => live.entries.length === 1, 'the notification arrives');
+  await act(outsider, 'leaveChannel');
+  expect([await linkNoticesOf(manager), await linkNoticesOf(ann)]).toEqual([[outsider.handle], []]);
+  expect(await channelNotificationsOf(manager), 'what a released client gets').toEqual(before);
+  expect(await outsider.act('block', `handle: "${manager.handle}"`)).toBe('ok');
+  expect(await linkNoticesOf(manager)).toEqual([manager.handle]);
+  expect(await read(manager, 'id links { usedBy }')).toEqual({ id, links: [{ usedBy: [outsider.handle] }] });
+});
+
 test('only managers create, see and revoke links', { tags: 'journey' }, async () => {
   const club = await openWithLink('APPROVAL');
   for (const user of [club.ann, site.root]) {
@@ -54,6 +91,8 @@ test('only managers create, see and revoke links', { tags: 'journey' }, async ()
     expect(await club.read(user, 'links { code }')).toEqual({ links: [] });
   }
   expect(await club.act(club.manager, 'createChannelLink', `days: ${limits.channelLinkDaysMax + 1}`)).toBe('BAD_USER_INPUT');
+  for (const uses of [0, limits.channelLinkUsesMax + 1])
+    expect(await club.act(club.manager, 'createChannelLink', `uses: ${uses}`)).toBe('BAD_USER_INPUT');
   expect(await club.read(club.manager, 'links { code }')).toEqual({ links: [{ code: club.code }] });
   expect(await club.act(club.manager, 'revokeChannelLink', `code: "${club.url}"`)).toBe('ok');
   expect(await club.read(club.manager, 'links { code }')).toEqual({ links: [] });

@@ -12,6 +12,10 @@ describe('the channel’s actor', () => {
     given(created, link('a'), { type: 'ChannelLinkEnded', code: 'a' }).when(admit).isRejectedWith('channel-link-invalid'));
   test('refuses an admission that a demotion has overtaken', () =>
     given(created, link('a'), { type: 'ChannelManagerRemoved', userId: bob }).when(admit).isRejectedWith('channel-link-invalid'));
+  test('turns away a newcomer whose sign-up a revocation has overtaken', () =>
+    given(created, link('a'), { type: 'ChannelLinkEnded', code: 'a' })
+      .when({ ...admit, type: 'AdmitGuestByLink' })
+      .isAcceptedWith({ type: 'FollowerRemoved', followerId: bob }));
 
   const full = [link('old', 5), ...Array.from({ length: limits.channelLinksMax - 1 }, (_, at) => link(`code${at}`))];
   const create = { type: 'CreateChannelLink', code: 'new', expiresAt: 20 } as const;

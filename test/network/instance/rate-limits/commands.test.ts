@@ -50,6 +50,7 @@ test.each([
     'unlimited',
     [
       'AdmitGuest',
+      'AdmitGuestByLink',
       'AdmitToChannel',
       'AdvanceChannelRevert',
       'AnswerAppeal',
@@ -144,6 +145,7 @@ test.each([
       'RequestChannelRevert',
       'TransferChannel',
       'UpdateFilter',
+      'UseChannelLink',
       'WithdrawChannelRequest',
     ],
   ],

@@ -1,4 +1,8 @@
-import { viewerOf } from '../../../../gateway/context.ts';
+import { asOneAction, viewerOf } from '../../../../gateway/context.ts';
+import { apiError } from '../../../../gateway/errors.ts';
+import { serverMessage } from '../../../../i18n/server-message.ts';
+import { isInvitationValid } from '../../../identity/registration/service/register.ts';
+import { isClosedSite } from '../../../instance/members-only/setting.ts';
 import { normalizeCode } from '../../../identity/registration/invitations/codes.ts';
 import type { Context } from '../../../model/context.ts';
 import { waitForAtLeast } from '../../../model/read-your-writes.ts';
@@ -15,8 +19,14 @@ export interface ChannelLinkPreview extends ChannelLink, Pick<ChannelRow, 'name'
   readonly viewerRole: ChannelRole;
 }
 
-/** Null if the link cannot be used. An unlisted channel stays hidden from those whom it has shut out. */
+/**
+ * Null if the link cannot be used. An unlisted channel stays hidden from those whom it has shut out.
+ * @throws UNAUTHENTICATED for a visitor of a members-only site, unless they can sign up with the code.
+ */
 export async function previewChannelLink(context: Context, code: string): Promise<ChannelLinkPreview | null> {
+  const isVisitor = context.viewerId === null && !context.hasServerKey;
+  if (isVisitor && isClosedSite(context.services) && !(await isInvitationValid(context, code)))
+    throw apiError('UNAUTHENTICATED', serverMessage('error.membersOnly'));
   const link = await findLink(context, code);
   return link?.access === 'INVITATION' && (await findRefusal(context, link)) ? null : link;
 }
@@ -25,7 +35,7 @@ export async function previewChannelLink(context: Context, code: string): Promis
 async function findLink(context: Context, code: string): Promise<ChannelLinkPreview | null> {
   const { services } = context;
   await waitForAtLeast(context, ['network'], await services.logTail());
-  const link = await findUsableLink(services.database, normalizeCode(code), services.clock.now());
+  const link = await findUsableLink(services.database, normalizeCode(code), services.clock.now(), context.viewerId);
   if (link === undefined) return null;
   const [channel, membership] = await Promise.all([loadChannel(context, link.channelId), loadMembership(context, link.channelId)]);
   const { name, description, access } = channel!;
@@ -52,11 +62,22 @@ export async function joinChannelByLink(
   const { channelId, viewerRole } = link;
   const refusal = await findRefusal(context, link);
   if (refusal) return fail(refusal, 'code');
-  if (link.access === 'OPEN') return joinChannel(context, { id: channelId, commandId: commandId ?? null });
+  if (link.access === 'OPEN') return joinOpenChannel(context, link, commandId ?? null);
   if (isMember(viewerRole)) return unchanged(context, channelId, commandId);
   const command = { type: 'AdmitByLink', userId, code: link.code, ...(canLog(context) && { formerRole: viewerRole }) } as const;
   const begun = await sendToChannel(context, channelId, command, commandId, 'code');
   if (!begun.ok) return begun;
   await completeAdmission(services, { channelId, userId });
   return { ...begun, ...(await unchanged(context, channelId, commandId)) };
+}
+
+/** The use comes first, so that nobody joins past the limit. A retry takes no second use. */
+async function joinOpenChannel(context: Context, link: ChannelLinkPreview, commandId: string | null): Promise<ChannelResult> {
+  const { channelId, code, viewerRole } = link;
+  const action = asOneAction(context);
+  if (!isMember(viewerRole) && canLog(context)) {
+    const used = await sendToChannel(action, channelId, { type: 'UseChannelLink', userId: viewerOf(context), code }, commandId, 'code');
+    if (!used.ok) return used;
+  }
+  return joinChannel(action, { id: channelId, commandId });
 }

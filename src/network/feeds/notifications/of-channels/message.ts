@@ -1,5 +1,5 @@
 import type { Translate } from '../../../../i18n/catalogue.ts';
-import { channelNotificationMessage, type DescribedKind } from '../../../../i18n/channel-notifications.ts';
+import { channelNotificationMessage, channelNotificationQuery, type DescribedKind } from '../../../../i18n/channel-notifications.ts';
 import type { PushMessage } from '../../../model/ports/push-notifier.ts';
 import type { NotificationRow } from '../notification.ts';
 
@@ -18,7 +18,6 @@ export function describeChannelNotification(
   return {
     title: t(channelNotificationMessage(kind as DescribedKind, isNamed), { name: actor.name, channel: channel.name }),
     body: isNamed ? `@${actor.handle}` : '',
-    path:
-      kind === 'CHANNEL_POST_REMOVED' ? 'notifications' : `channels/${channel.id}${kind === 'CHANNEL_REQUEST' ? '?people=requested' : ''}`,
+    path: kind === 'CHANNEL_POST_REMOVED' ? 'notifications' : `channels/${channel.id}${channelNotificationQuery(kind)}`,
   };
 }

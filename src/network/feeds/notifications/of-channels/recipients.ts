@@ -18,6 +18,8 @@ export function recipientsInChannel(event: DomainEvent, owner: UserId): readonly
       return notifiesOfRestoration(event, owner) ? [owner] : [];
     case 'ChannelOwnerChanged':
       return event.by === event.userId ? [] : [event.userId];
+    case 'ChannelLinkUsed':
+      return event.admits && event.creatorId ? [event.creatorId] : [];
     case 'ChannelPostRemoved':
       return event.channelId ? [owner] : [];
     default:

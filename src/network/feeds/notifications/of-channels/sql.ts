@@ -1,7 +1,7 @@
 import { isValidInvitation } from '../../../visibility/invitations-sql.ts';
 import { wasSmallCommunity } from '../../../instance/small-community/table.ts';
 import { live } from '../../../model/sql/live-schema.ts';
-import { doesFollow, isInactive, type UserSql } from '../../../visibility/accounts-sql.ts';
+import { doesFollow, haveBlock, isInactive, type UserSql } from '../../../visibility/accounts-sql.ts';
 import { channelKinds, moderationKinds } from '../notification.ts';
 import { forEachKind, type Source } from '../source.ts';
 import { unknownChannelName } from '../../../model/values/channel.ts';
@@ -15,10 +15,15 @@ export const selectInvitation = (channel: string, user: string): string =>
 
 const storedChannelKinds = [...channelKinds.filter((kind) => kind !== 'CHANNEL_REQUEST'), ...moderationKinds];
 
+/** A block would hide the notification, so whoever blocks a link's creator could join unnoticed. They stay unnamed instead. */
+const shownActor = (recipient: UserSql): string =>
+  `case when kind = 'JOINED_BY_LINK' and ${haveBlock(recipient, 'channel_notifications.actor')} then recipient else actor end`;
+
 /** The condition on the kind selects the partial index. */
 const selectNotices = (
   recipient: UserSql,
-): string => `select place, kind, actor, null::uuid as post_id, notified_at, channel_id, about, reason
+  actor = 'actor',
+): string => `select place, kind, ${actor} as actor, null::uuid as post_id, notified_at, channel_id, about, reason
   from ${live}.channel_notifications where recipient = ${recipient} and kind <> 'CHANNEL_REQUEST'`;
 
 const removal = `case event.kind when 'CHANNEL_POST_REMOVED' then json_build_object('postId', event.about, 'reason', event.reason) end`;
@@ -26,7 +31,7 @@ const removal = `case event.kind when 'CHANNEL_POST_REMOVED' then json_build_obj
 export const channelSource: Source = {
   kinds: storedChannelKinds,
   hasRows: ({ recipient }) => `exists (${selectNotices(recipient)})`,
-  rows: (scope) => forEachKind(scope, storedChannelKinds, selectNotices(scope.recipient)),
+  rows: (scope) => forEachKind(scope, storedChannelKinds, selectNotices(scope.recipient, shownActor(scope.recipient))),
   isValid: ({ recipient }) => `not ${isInactive('event.channel_id')} and (event.kind <> 'CHANNEL_INVITATION' or exists (
     ${selectInvitation('event.channel_id', recipient)} and coalesce(open.invited_by, open.user_id) = event.actor offset 0))
     and (event.kind <> 'POST_RESTORED' or exists (select from ${live}.posts post where post.id = event.about and ${canViewPost(recipient, 'post')} offset 0))`,

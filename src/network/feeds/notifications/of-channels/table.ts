@@ -69,6 +69,8 @@ export const channelNotifications = readModelTable({
     PostRestored: (event, { user, time }) =>
       notifiesOfRestoration(event, user) ? { ...restorationKey(user, event.postId), actor: user, reason: null, notified_at: time } : [],
     ChannelOwnerChanged: ({ userId, by }, context) => (by === userId ? [] : rowOf(userId, 'OWNERSHIP_TRANSFERRED', userId, context)),
+    ChannelLinkUsed: ({ userId, creatorId, admits }, context) =>
+      admits && creatorId ? rowOf(creatorId, 'JOINED_BY_LINK', userId, context) : [],
   },
   unless: [wasDeleted('new.recipient'), wasDeleted('new.channel_id'), wasDeleted('new.actor')],
   removedBy: {
@@ -80,6 +82,8 @@ export const channelNotifications = readModelTable({
     PostRemoved: (event, { user }) => [restorationKey(user, event.postId), ...removalKeys(event, user)],
     PostRestored: (event, { user }) => removalKeys(event, user),
     ChannelOwnerChanged: (_, { user }) => ({ channel_id: user, kind: 'OWNERSHIP_TRANSFERRED' }),
+    ChannelLinkUsed: ({ userId, creatorId, admits }, { user }) =>
+      admits && creatorId ? keyOf(creatorId, user, 'JOINED_BY_LINK', userId) : [],
   },
   onAccountDeletion: { deleteBy: ['recipient', 'channel_id', 'actor'] },
 });

@@ -7,7 +7,8 @@ const alphabet = '0123456789abcdefghjkmnpqrstvwxyz';
 export const newCode = (random: Random): string => Array.from(random.bytes(16), (byte) => alphabet[byte % alphabet.length]).join('');
 
 /** The code is in the URL fragment, so proxies do not log it. */
-export const invitationUrl = ({ code }: { readonly code: string }, publicUrl: string): string => `${publicUrl}/join#${code}`;
+export const invitationUrl = ({ code, isLink }: { readonly code: string; readonly isLink?: boolean }, publicUrl: string): string =>
+  `${publicUrl}${isLink ? '/channels' : ''}/join#${code}`;
 
 /** The result is stored in the log, so never change how it is computed. */
 export const invitationIdOf = (code: string): string => hash('sha256', code).slice(0, 32);

@@ -1,13 +1,16 @@
 import type { NetworkServices } from '../../../model/context.ts';
+import { isAllowedByLink } from '../../../visibility/links-sql.ts';
 import { hasValidIssuer, isByFormerOperator } from '../../accounts/issuers.ts';
 import { currentInvitations } from './outbox.ts';
 import { endInvitation } from './store.ts';
 import type { PeriodicJob } from '../../../model/jobs/job.ts';
 
-// Queries already reject an invitation that has expired or lost its issuer. This job records its end, so that its code and note get erased.
+// Queries already reject an invitation that has expired or lost its issuer or link. This job records its end, so that its code and note get erased.
 
 const intervalMs = 600_000;
 const retryMs = 1_000;
+
+const isOver = `expires_at <= $1 or not ${hasValidIssuer('invitations', '$2')} or not ${isAllowedByLink()}`;
 
 export function invitationExpiry(services: NetworkServices): PeriodicJob {
   const { caughtUp, clock, operators, logger } = services;
@@ -23,7 +26,7 @@ export function invitationExpiry(services: NetworkServices): PeriodicJob {
     mustApplyOperators = false;
     if (invitations > 0)
       logger.warn({ invitations }, 'invitations were revoked because --operators has changed: every gateway needs the same list');
-    await endAll(services, `expires_at <= $1 or not ${hasValidIssuer('invitations', '$2')}`, [clock.now(), null], signal);
+    await endAll(services, isOver, [clock.now(), null], signal);
     return intervalMs;
   }
 

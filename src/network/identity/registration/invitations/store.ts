@@ -6,6 +6,7 @@ import { recordOrDefer, type OutboxPorts } from '../../../model/outbox-relay.ts'
 import type { Handle } from '../../../../platform/handle.ts';
 import { live } from '../../../model/sql/live-schema.ts';
 import { isDeleted, isLimited } from '../../../visibility/accounts-sql.ts';
+import { belongsToLink, hasUseFor, isAllowedByLink, isLinkActive } from '../../../visibility/links-sql.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { hasValidIssuer, type Issuer } from '../../accounts/issuers.ts';
 import { invitationIdSql, newCode, normalizeCode } from './codes.ts';
@@ -21,6 +22,8 @@ export interface Invitation {
   /** Null if it was created on the command line or by an earlier release. */
   readonly issuerId: UserId | null;
   readonly channelIds: readonly UserId[];
+  /** The code is also that of a link to the invitation's only channel. */
+  readonly isLink?: boolean;
 }
 
 export interface InvitationOptions {
@@ -28,7 +31,11 @@ export interface InvitationOptions {
   readonly days: number;
   readonly note: string;
   readonly channelIds?: readonly UserId[];
+  /** By default, it is a new one. */
+  readonly code?: string;
 }
+
+type Redemption = Pick<Invitation, 'code' | 'issuerId' | 'channelIds' | 'isLink'>;
 
 const channelsColumn = `coalesce(channel_ids, '{}') as "channelIds"`;
 const columns = `code, note, uses_max as uses, cardinality(used_by) as used, expires_at::float8 as "expiresAt", issuer_id as "issuerId",
@@ -37,16 +44,17 @@ const columns = `code, note, uses_max as uses, cardinality(used_by) as used, exp
 const hasCode = `code = $1 and id = ${invitationIdSql('$1')}`;
 /** Unlike a suspension, a limit does not end a member's invitations, so they work again after it. */
 const isOnHold = `(issuer_role = 'MEMBER' and ${isLimited('invitations.issuer_id')}) is true`;
-const selectUsable = `select from ${currentInvitations} where ${hasCode} and expires_at > $2
-  and (cardinality(used_by) < uses_max or $3::uuid = any(used_by)) and ${hasValidIssuer('invitations', '$4')} and not (${isOnHold})`;
+const selectUsable = `select uses_max - cardinality(used_by) as "usesLeft", ${belongsToLink} as "isLink"
+  from ${currentInvitations} where ${hasCode} and expires_at > $2
+  and (cardinality(used_by) < uses_max or $3::uuid = any(used_by)) and ${hasValidIssuer('invitations', '$4')} and not (${isOnHold})
+  and ${isAllowedByLink(`link.expires_at > $2 and ${isLinkActive} and ${hasUseFor('$3::uuid')}`)}`;
 
 export async function createInvitation(
   ports: OutboxPorts & Pick<GatewayServices, 'random'>,
-  { uses, note, channelIds = [] }: InvitationOptions,
+  { uses, note, channelIds = [], code = newCode(ports.random) }: InvitationOptions,
   issuer: Issuer,
   expiresAt: number,
 ): Promise<Invitation> {
-  const code = newCode(ports.random);
   const [created] = await ports.database.query<Invitation>({
     text: `insert into starling.invitations (${sharedColumns}) values ($1, $2, $3, $4, $5, $6, $7, $8, $9) returning ${columns}`,
     values: [
@@ -71,8 +79,9 @@ export function listInvitations(
   onlyOf: UserId | null = null,
 ): Promise<Invitation[]> {
   return database.query({
-    text: `select ${columns} from ${currentInvitations}
-      where expires_at > $1 and ${hasValidIssuer('invitations', '$2')} and ($3::uuid is null or issuer_id = $3) order by created_at desc`,
+    text: `select ${columns}, ${belongsToLink} as "isLink" from ${currentInvitations}
+      where expires_at > $1 and ${hasValidIssuer('invitations', '$2')} and ${isAllowedByLink()}
+        and ($3::uuid is null or issuer_id = $3) order by created_at desc`,
     values: [clock.now(), operators?.named ?? null, onlyOf],
   });
 }
@@ -81,6 +90,12 @@ export function listInvitations(
 export async function findIssuerName({ database }: OutboxPorts, code: string): Promise<string | null> {
   const text = `select name from ${live}.users where id = (select issuer_id from ${currentInvitations} where ${hasCode})`;
   return (await database.query<{ name: string }>({ text, values: [code] }))[0]?.name ?? null;
+}
+
+/** `code` must be normalized. */
+export async function findInvitedChannels({ database }: OutboxPorts, code: string): Promise<readonly UserId[]> {
+  const text = `select ${channelsColumn} from ${currentInvitations} where ${hasCode}`;
+  return (await database.query<Pick<Invitation, 'channelIds'>>({ text, values: [code] }))[0]?.channelIds ?? [];
 }
 
 export async function findCodeById({ database }: OutboxPorts, id: string): Promise<string | undefined> {
@@ -112,19 +127,21 @@ export async function isInvited(services: NetworkServices, code: string, userId:
   return found.length > 0;
 }
 
+/** It is 0 if the invitation is not usable. `code` must be normalized. */
+export async function countUsesLeft({ database, clock, operators }: NetworkServices, code: string): Promise<number> {
+  const values = [code, clock.now(), null, operators.named];
+  return (await database.query<{ usesLeft: number }>({ text: selectUsable, values }))[0]?.usesLeft ?? 0;
+}
+
 /** Call `isInvited` first. A retry for the same user does not consume another use. Returns undefined if the code is not usable. */
-export async function redeemInvitation(
-  services: NetworkServices,
-  input: string,
-  userId: UserId,
-): Promise<Pick<Invitation, 'code' | 'issuerId' | 'channelIds'> | undefined> {
+export async function redeemInvitation(services: NetworkServices, input: string, userId: UserId): Promise<Redemption | undefined> {
   const { database, clock, operators } = services;
   const code = normalizeCode(input);
   const [redeemed] = await database.transaction({}, async (db) => {
     if (!(await lockInvitation(db, code))) return [];
-    return db.query<Pick<Invitation, 'code' | 'issuerId' | 'channelIds'>>({
+    return db.query<Redemption>({
       text: `update starling.invitations set used_by = array_remove(used_by, $3::uuid) || $3::uuid
-        where code = $1 and exists (${selectUsable}) returning code, issuer_id as "issuerId", ${channelsColumn}`,
+        from (${selectUsable}) usable where code = $1 returning code, issuer_id as "issuerId", ${channelsColumn}, "isLink"`,
       values: [code, clock.now(), userId, operators.named],
     });
   });

@@ -33,9 +33,11 @@ import { parseInvitationChannels } from './invitation-channels.ts';
 // Actions by logged-in users are added to the moderation record. Command-line actions are not, because they have no account.
 // In a small community, members who are not staff can create a few invitations, and list and revoke their own.
 
-interface InvitationInput extends Omit<InvitationOptions, 'channelIds'> {
+interface InvitationInput extends Omit<InvitationOptions, 'channelIds' | 'code'> {
   /** The command line cannot include channels. */
   readonly channels?: readonly string[] | null;
+  /** The link whose code the invitation shares. Its channel need not be the viewer's own, because all managers can see and revoke a link. */
+  readonly link?: { readonly code: string; readonly channelId: UserId };
 }
 
 /** @throws BAD_USER_INPUT, FORBIDDEN, RATE_LIMITED */
@@ -67,7 +69,7 @@ async function inviteAsMember(context: Context, input: InvitationInput): Promise
   });
 }
 
-async function isInvitingMember(context: Context): Promise<boolean> {
+export async function isInvitingMember(context: Context): Promise<boolean> {
   const { services } = context;
   const viewerId = viewerOf(context);
   return services.settings.current(smallCommunity) && (await findRole(services, viewerId)) === null;
@@ -84,7 +86,8 @@ function checkOptions({ services }: Caller, { uses, days }: InvitationOptions, u
   return services.clock.now() + days * 86_400_000;
 }
 
-async function parseOptions(context: Context, { uses, days, note, channels }: InvitationInput): Promise<InvitationOptions> {
+async function parseOptions(context: Context, { uses, days, note, channels, link }: InvitationInput): Promise<InvitationOptions> {
+  if (link) return { uses, days, note, code: link.code, channelIds: [link.channelId] };
   return {
     uses,
     days,
