@@ -5,6 +5,7 @@ import { inspect, viewport } from '../support/inspect-screen.ts';
 import { password } from '../support/lived-in/people.ts';
 import type { Member } from '../support/moderated-site.ts';
 import { axeViolations, openWindows, type Window, type Windows } from '../support/windows.ts';
+import { createLink } from '../network/content/channel-links/links.ts';
 import { useClubSite } from '../network/content/channels/club-site.ts';
 
 const button = (window: Window, name: string) => window.getByRole('button', { name, exact: true });
@@ -79,34 +80,97 @@ describe.skipIf((await findBrowser()) === undefined).each(['en', 'ar'] as const)
       await inspect(manager, `site-invitation-${locale}`, '.registration-card:has-text("Committee")');
     });
 
-    test('someone opens a link, logs in, comes back to it and joins', async () => {
+    async function logIn(window: Window, { handle }: Member): Promise<void> {
+      await window.getByRole('heading', { name: t('login.title') }).waitFor();
+      await window.locator('[name=username]').fill(handle);
+      await window.locator('[name=password]').fill(password);
+      await window.locator('main [type=submit]').click();
+    }
+
+    test('a member who opens an invitation to the site gets no sign-up form, but a way to its channel', async () => {
+      const club = await openClub('OPEN');
+      const created = `mutation { it: createInvitation(input: { channels: ["${club.id}"] }) { invitation { code } } }`;
+      const member = await open(null, `/join#${(await site.root.ask(created)).it.invitation.code}`);
+      await member
+        .locator('main')
+        .getByRole('link', { name: t('login.logIn') })
+        .click();
+      await logIn(member, club.outsider);
+      await inspect(member, `has-account-${locale}`, '.login-page a:has-text("Committee")');
+      await member.locator('.login-page a:has-text("Committee")').click();
+      await button(member, t('channels.join')).waitFor();
+      await member.goto(`${site.system.urls[0]}/join`);
+      await member.getByRole('heading', { name: t('signUp.hasAccount') }).waitFor();
+      expect(await member.locator('[name=password]').count()).toBe(0);
+    });
+
+    test('each way to ban offers to revoke the links', async () => {
+      const club = await openClub('INVITATION');
+      const post = await club.post(club.ben, 'Buy my boat');
+      const manager = await open(club.manager, '/');
+      async function ban(path: string, name: string, prepare: () => Promise<void>): Promise<void> {
+        for (const _ of [1, 2]) await createLink(club.manager, club.id);
+        await manager.goto(site.system.urls[0] + path);
+        await prepare();
+        await manager.locator('[name=revokeLinks]').check();
+        await inspect(manager, `${name}-${locale}`, '.revoke-links');
+        await manager.locator('form:has(.revoke-links) [type=submit]').click();
+        await expect.poll(() => club.read(club.manager, 'links { code }')).toEqual({ links: [] });
+      }
+      await ban(`/channels/${club.id}?people=member`, 'ban-member', async () => {
+        await button(manager, t('common.moreOptions', { name: club.ann.handle })).click();
+        await manager.getByRole('menuitem', { name: t('channels.ban') }).click();
+      });
+      await ban(new URL(post.url).pathname, 'ban-author', async () => {
+        await manager.locator('main article [aria-haspopup=menu]').last().click();
+        await manager.getByRole('menuitem', { name: t('channels.removePost') }).click();
+        await manager.locator('[name=ban]').check();
+      });
+      await ban(`/channels/${club.id}?people=banned`, 'ban-handle', () => manager.locator('main [name=handle]').fill(club.outsider.handle));
+      const { members } = await club.read(club.manager, 'members(role: BANNED) { edges { node { id } } }');
+      expect(members.edges).toHaveLength(3);
+    });
+
+    test('on a members-only site, one link admits a member and a newcomer', async () => {
       const club = await openClub('INVITATION', `description: "Minutes and money${'\\nA rule that every member keeps.'.repeat(40)}"`);
       await club.post(club.manager, 'The roof will cost 900.');
+      for (const setting of ['setMembersOnly(enabled: true)', 'setJoining(way: INVITED)', 'setSmallCommunity(on: true)'])
+        await site.root.ask(`mutation { ${setting} { userErrors { code } } }`);
       const manager = await open(club.manager, `/channels/${club.id}?people=invited`);
       await button(manager, t('channelLinks.title')).click();
       await button(manager, t('invitations.create')).click();
-      await inspectDialog(manager, 'links', '.channel-links code');
       const { pathname, hash } = new URL(await manager.locator('.channel-links code').innerText());
 
-      const guest = await open(null, pathname + hash);
-      await inspect(guest, `link-${locale}`, 'text=Minutes and money');
-      await guest.getByRole('link', { name: t('channelLinks.logIn') }).click();
-      await guest.locator('[name=username]').fill(club.outsider.handle);
-      await guest.locator('[name=password]').fill(password);
-      await guest.locator('main [type=submit]').click();
-      await inspect(guest, `link-join-${locale}`, '.channel-joining form');
-      await button(guest, t('channels.join')).click();
-      await guest.getByText('The roof will cost 900.').waitFor();
-      await guest.getByRole('button', { name: t('channels.about') }).click();
-      await guest.locator('.channel-card .folded').waitFor();
+      const member = await open(null, pathname + hash);
+      await inspect(member, `link-${locale}`, 'text=Minutes and money');
+      await member.getByRole('link', { name: t('channelLinks.logIn') }).click();
+      await logIn(member, club.outsider);
+      await inspect(member, `link-join-${locale}`, '.channel-joining form');
+      await button(member, t('channels.join')).click();
+      await member.getByText('The roof will cost 900.').waitFor();
+      await member.getByRole('button', { name: t('channels.about') }).click();
+      await member.locator('.channel-card .folded').waitFor();
 
+      const newcomer = await open(null, pathname + hash);
+      await newcomer.getByRole('link', { name: t('channelLinks.signUp') }).click();
+      await newcomer.locator('[name=username]').fill('nina');
+      await newcomer.locator('[name=password]').fill(password);
+      await newcomer.locator('main [type=submit]').click();
+      await newcomer.waitForURL(`**/channels/${club.id}`);
+      await inspect(newcomer, `link-arrived-${locale}`, 'text=The roof will cost 900.');
+
+      await manager.goto(`${site.system.urls[0]}/notifications`);
+      await inspect(manager, `link-notices-${locale}`, '.notification:has-text("nina")');
+      await manager.goto(`${site.system.urls[0]}/channels/${club.id}?people=invited`);
+      await button(manager, t('channelLinks.title')).click();
+      await inspectDialog(manager, 'links', '.invited-members:has-text("@nina")');
       await button(manager, t('invitations.revoke')).click();
       await manager.locator('.channel-links code').waitFor({ state: 'detached' });
-      await site.root.ask('mutation { setMembersOnly(enabled: true) { userErrors { code } } }');
+
       const late = await open(null, pathname + hash);
-      await late.locator('[name=username]').fill(club.ann.handle);
-      await late.locator('[name=password]').fill(password);
-      await late.locator('main [type=submit]').click();
+      await inspect(late, `link-late-${locale}`, `text=${t('channelLinks.noSignUp')}`);
+      await late.getByRole('link', { name: t('channelLinks.logIn') }).click();
+      await logIn(late, club.ann);
       await late.getByText(t('channelLinks.invalid')).waitFor();
       expect(new URL(late.url()).hash).toBe(hash);
     });

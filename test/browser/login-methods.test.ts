@@ -50,7 +50,11 @@ describe.skipIf(chromium === undefined)('login methods, configured as in docs/ru
     directory = await createTempDir('ways');
     data = await createFreshData(join(directory.path, 'data'));
     proxy = await startPathProxy('/sky');
-    provider = await startIdentityProvider({ maria: { email: 'maría.jo@uni.test', name: 'María Jo' }, kim: { name: 'Kim Acme' } });
+    provider = await startIdentityProvider({
+      maria: { email: 'maría.jo@uni.test', name: 'María Jo' },
+      kim: { name: 'Kim Acme' },
+      lee: { name: 'Lee' },
+    });
     await new Promise<void>((resolve) => product.listen(0, '127.0.0.1', resolve));
     site = proxy.url.replace('127.0.0.1', 'localhost');
     app = `http://127.0.0.1:${(product.address() as AddressInfo).port}`;
@@ -211,5 +215,15 @@ describe.skipIf(chromium === undefined)('login methods, configured as in docs/ru
       });
       await window.evaluate('sessionStorage.clear()');
     }
+  });
+
+  test('shows no sign-up form to someone who is logged in and picks a new identity at the provider', async () => {
+    await runStarling(['registration', 'open', '--data', data]);
+    const window = await open('about:blank');
+    await window.logInWithToken(site, (await register(starling.url, 'insider')).token);
+    await window.goto(`${site}/login`);
+    await press(window, 'Continue with Acme');
+    await submit(window, 'Who at Acme', 'lee');
+    await expectText(window, 'You already have an account');
   });
 });

@@ -86,7 +86,7 @@ const loggedInRoutes: Routes = {
 registerRoutes(Object.keys({ ...publicRoutes, ...loggedInRoutes }));
 
 /** What visitors of a members-only site can open, in addition to `loginRoutes`. */
-const visitorPaths = ['/', '/about', '/join', '/oauth/authorize', '/privacy', '/setup'];
+const visitorPaths = ['/', '/about', '/channels/join', '/join', '/oauth/authorize', '/privacy', '/setup'];
 
 function needsLogin(path: string): boolean {
   if (loginRoutes[path]) return false;

@@ -36,20 +36,25 @@ route.subscribe(rememberVisit);
 history.scrollRestoration = 'manual';
 
 const loginPaths = ['/login', '/join', '/forgot', '/reset', '/confirm', '/undo', '/recover', '/link', '/provider'];
-/** The last visited path outside the login and sign-up pages. */
+/** The last visited path outside the login and sign-up pages, or the last invitation. */
 let returnPath = '/';
 
 /** The fragment may hold the code of an invitation link. */
 const currentPath = () => `${route.peek().path}${location.search}${location.hash}`;
 
+export const isInvitationPath = (path: string): boolean => path.startsWith('/join#');
+
 /** Leaves a login page for the page that the user came from. */
 export function returnAfterLogin(): void {
-  if (loginPaths.includes(route.peek().path)) navigate(returnPath, { replace: true });
+  if (loginPaths.includes(route.peek().path)) navigate(pathAfterLogin(), { replace: true });
 }
 
 /** The path to return to after logging in through an identity provider. */
 export function pathAfterLogin(): string {
-  return loginPaths.includes(route.peek().path) ? returnPath : currentPath();
+  const { path } = route.peek();
+  // Someone who has just signed up has no further use for their invitation.
+  if (path === '/join' && isInvitationPath(returnPath)) return '/';
+  return loginPaths.includes(path) ? returnPath : currentPath();
 }
 
 /** With `resume`, the page opens with the scroll position and the tab of its last visit. */
@@ -58,7 +63,7 @@ export function navigate(path: string, { replace = false, resume = false } = {})
   closeAllOverlays();
   const previous = route.peek();
   saveScroll(previous.key);
-  if (!loginPaths.includes(previous.path)) returnPath = currentPath();
+  if (!loginPaths.includes(previous.path) || isInvitationPath(currentPath())) returnPath = currentPath();
   const visit = resume ? lastVisits.get(path) : undefined;
   const entry: Entry = { ...visit, key: newKey(), depth: replace ? previous.depth : previous.depth + 1 };
   if (visit) copyScroll(visit.key, entry.key);

@@ -6,33 +6,49 @@ import { Query } from '../../components/query.tsx';
 import { UserHandle } from '../../components/user-handle.tsx';
 import { reportOutcome } from '../../identity/registration/actions.ts';
 import { ShareButtons } from '../../identity/registration/invitation-link.tsx';
+import { InvitedMembers } from '../../identity/registration/invited-members.tsx';
 import { mutate, mutateOnce } from '../../model/mutate.ts';
 import { channelLinksQuery, createChannelLinkMutation, revokeChannelLinkMutation } from './operations.generated.ts';
 import './channel-links.css';
 
 /** Lets a manager create, share and revoke the channel's invitation links. */
 export function LinksDialog({ channelId: id, onClose }: { readonly channelId: string; readonly onClose: () => void }) {
-  const create = ({ days }: FormValues) => mutateOnce(createChannelLinkMutation, { input: { id, days: Number(days) } });
+  const create = ({ days, uses }: FormValues) =>
+    mutateOnce(createChannelLinkMutation, { input: { id, days: Number(days), uses: uses ? Number(uses) : null, allowSignUp: true } });
   const revoke = (code: string) => mutate(revokeChannelLinkMutation, { id, code });
   return (
     <Dialog title={t('channelLinks.title')} onClose={onClose}>
       <Query query={channelLinksQuery} variables={{ id }}>
-        {({ channel }, reload) => (
+        {({ about, channel }, reload) => (
           <div class="channel-links">
             <p>{t('channelLinks.hint')}</p>
             <Form isGuarded={false} submit={t('invitations.create')} onSubmit={(entered) => create(entered).then(reload)}>
-              <label class="field">
-                <span>{t('invitations.days')}</span>
-                <input class="input" name="days" type="number" required min={1} defaultValue="7" />
-              </label>
+              <div class="registration-numbers">
+                <label class="field">
+                  <span>{t('invitations.uses')}</span>
+                  <input class="input" name="uses" type="number" min={1} placeholder={t('channelLinks.noLimit')} />
+                </label>
+                <label class="field">
+                  <span>{t('invitations.days')}</span>
+                  <input class="input" name="days" type="number" required min={1} defaultValue="7" />
+                </label>
+              </div>
             </Form>
-            {channel?.links.map(({ code, url, expiresAt, createdBy }) => (
+            {channel?.links.map(({ code, url, expiresAt, createdBy, uses, used, usedBy, signUpsLeft }) => (
               <article key={code} class="card registration-card">
                 <code dir="ltr">{url}</code>
-                <small>{t('common.until', { time: fullTime(expiresAt) })}</small>
+                {about.joining !== 'OPEN' && used !== uses && (
+                  <p>{signUpsLeft > 0 ? t('channelLinks.admitsNewcomers', { count: signUpsLeft }) : t('channelLinks.needsAccount')}</p>
+                )}
+                <small>
+                  {uses === null
+                    ? t('channelLinks.usage', { used, time: fullTime(expiresAt) })
+                    : t('invitations.usage', { used, uses, time: fullTime(expiresAt) })}
+                </small>
                 {createdBy && <small>{rich('common.by', { name: <UserHandle handle={createdBy.handle} /> })}</small>}
+                {usedBy.length > 0 && <InvitedMembers handles={usedBy} linksToCases={false} />}
                 <div class="channel-buttons">
-                  <ShareButtons url={url} />
+                  {used !== uses && <ShareButtons url={url} />}
                   <button
                     class="button danger small"
                     type="button"

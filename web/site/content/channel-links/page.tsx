@@ -1,4 +1,5 @@
-import { useMemo } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useMemo } from 'preact/hooks';
+import { isMembersOnly } from '../../../base/site.ts';
 import { rich, t } from '../../../base/texts.ts';
 import { siteUrl } from '../../../base/urls.ts';
 import { Form } from '../../../ui/form.tsx';
@@ -7,15 +8,27 @@ import { LongText } from '../../components/long-text.tsx';
 import { PageHeader } from '../../components/page-header.tsx';
 import { Query } from '../../components/query.tsx';
 import { UserHandle } from '../../components/user-handle.tsx';
+import { savedInvitation } from '../../identity/registration/invitation.ts';
 import { mutate } from '../../model/mutate.ts';
 import { viewer } from '../../model/viewer.ts';
 import { navigate, route } from '../../navigation/router.ts';
 import { isMember } from '../channels/membership.ts';
 import { AccessLabel, ChannelImage } from '../channels/summary.tsx';
-import { channelLinkQuery, joinChannelByLinkMutation, type ChannelLinkQuery } from './operations.generated.ts';
+import {
+  channelLinkQuery,
+  channelLinkSignUpQuery,
+  joinChannelByLinkMutation,
+  type ChannelLinkQuery,
+  type ChannelLinkSignUpQuery,
+} from './operations.generated.ts';
 
-interface InvitationProps {
+interface LinkProps {
   readonly code: string;
+  /** Set for a visitor. */
+  readonly signUp?: ChannelLinkSignUpQuery | undefined;
+}
+
+interface InvitationProps extends LinkProps {
   readonly link: NonNullable<ChannelLinkQuery['link']>;
 }
 
@@ -26,21 +39,57 @@ export function ChannelLinkPage() {
   return (
     <>
       <PageHeader title={t('channelLinks.invitation')} hasBack parentPath="/channels" />
-      <Query key={`${key} ${viewer.value?.id}`} query={channelLinkQuery} variables={{ code }}>
-        {({ link }) =>
-          link ? <Invitation code={code} link={link} /> : <Empty title={t('channelLinks.invalid')} text={t('error.channelLinkInvalid')} />
-        }
-      </Query>
+      {viewer.value ? (
+        <Preview key={key} code={code} />
+      ) : (
+        <Query key={key} query={channelLinkSignUpQuery} variables={{ code }}>
+          {(signUp) => <Preview code={code} signUp={signUp} />}
+        </Query>
+      )}
     </>
   );
 }
 
-function Invitation({ code, link }: InvitationProps) {
+function Preview({ code, signUp }: LinkProps) {
+  // Every way to the sign-up form then uses the link.
+  useLayoutEffect(() => {
+    if (signUp?.invitationValid) savedInvitation.value = code;
+    else if (!signUp && savedInvitation.peek() === code) savedInvitation.value = '';
+  }, []);
+  const isOutsider = signUp !== undefined && isMembersOnly.value;
+  if (isOutsider && !signUp.invitationValid)
+    return (
+      <section class="channel-card">
+        <div class="channel-joining">
+          <b>{t('membersOnly.logInToSee')}</b>
+          <VisitorAnswer {...signUp} />
+        </div>
+      </section>
+    );
+  return (
+    <Query query={channelLinkQuery} variables={{ code, withCreator: !isOutsider }}>
+      {({ link }) => {
+        if (!link) return <Empty title={t('channelLinks.invalid')} text={t('error.channelLinkInvalid')} />;
+        return isMember(link) ? <OpenChannel id={link.channelId} /> : <Invitation code={code} link={link} signUp={signUp} />;
+      }}
+    </Query>
+  );
+}
+
+/** A newcomer returns to the link after signing up, and is a member by then. */
+function OpenChannel({ id }: { readonly id: string }) {
+  useEffect(() => navigate(`/channels/${id}`, { replace: true }), []);
+  return null;
+}
+
+function Invitation({ code, link, signUp }: InvitationProps) {
   const { channelId, name, description, access, createdBy } = link;
-  const inviter = createdBy && (
+  const inviter = createdBy ? (
     <>
       <bdi>{createdBy.name}</bdi> <UserHandle handle={createdBy.handle} />
     </>
+  ) : (
+    signUp?.inviterName && <bdi>{signUp.inviterName}</bdi>
   );
   return (
     <section class="channel-card">
@@ -63,7 +112,7 @@ function Invitation({ code, link }: InvitationProps) {
       <div class="channel-joining">
         <b>{inviter ? rich('channelLinks.invitedBy', { name: inviter }) : t('channels.youAreInvited')}</b>
         <p>{access === 'OPEN' ? t('channels.joinOpenHint') : t('channels.joinPrivateHint')}</p>
-        <Answer code={code} link={link} />
+        {signUp ? <VisitorAnswer {...signUp} /> : <Answer code={code} link={link} />}
       </div>
     </section>
   );
@@ -72,18 +121,29 @@ function Invitation({ code, link }: InvitationProps) {
 function Answer({ code, link }: InvitationProps) {
   const path = `/channels/${link.channelId}`;
   if (link.viewerRole === 'BANNED') return <p>{t('error.bannedFromChannel')}</p>;
-  if (!viewer.value || isMember(link))
-    return (
-      <div class="channel-buttons">
-        <a class="button main" href={siteUrl(viewer.value ? path : '/login')}>
-          {viewer.value ? t('channels.view') : t('channelLinks.logIn')}
-        </a>
-      </div>
-    );
   const join = () => mutate(joinChannelByLinkMutation, { code }).then(() => navigate(path, { replace: true }));
   return (
     <Form submit={t('channels.join')} onSubmit={join}>
       {null}
     </Form>
+  );
+}
+
+function VisitorAnswer({ about, invitationValid }: ChannelLinkSignUpQuery) {
+  const canSignUp = invitationValid || about.joining === 'OPEN' || about.joining === 'APPROVAL';
+  return (
+    <>
+      <div class="channel-buttons">
+        {canSignUp && (
+          <a class="button main" href={siteUrl('/join')}>
+            {t('channelLinks.signUp')}
+          </a>
+        )}
+        <a class={canSignUp ? 'button' : 'button main'} href={siteUrl('/login')}>
+          {t('channelLinks.logIn')}
+        </a>
+      </div>
+      {!canSignUp && <p>{about.joining === 'CLOSED' ? t('signUp.closed') : t('channelLinks.noSignUp')}</p>}
+    </>
   );
 }

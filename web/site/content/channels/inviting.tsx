@@ -11,7 +11,7 @@ interface InvitingProps {
   readonly invite: (handles: readonly string[]) => Promise<Failures>;
 }
 
-/** A manager's two ways to invite: by choosing people, or with a link. */
+/** A manager's two ways to invite: with a link, or by choosing people. */
 export function Inviting({ channelId, invite }: InvitingProps) {
   const [dialog, setDialog] = useState<'people' | 'links'>();
   const close = () => setDialog(undefined);
@@ -23,11 +23,11 @@ export function Inviting({ channelId, invite }: InvitingProps) {
   return (
     <div class="channel-intro">
       <div class="channel-buttons">
-        <button class="button small main" type="button" onClick={() => setDialog('people')}>
-          {t('channelLinks.choosePeople')}
-        </button>
-        <button class="button small" type="button" onClick={() => setDialog('links')}>
+        <button class="button small main" type="button" onClick={() => setDialog('links')}>
           {t('channelLinks.title')}
+        </button>
+        <button class="button small" type="button" onClick={() => setDialog('people')}>
+          {t('channelLinks.choosePeople')}
         </button>
       </div>
       {dialog === 'people' && (

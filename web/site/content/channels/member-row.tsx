@@ -5,6 +5,7 @@ import { Menu, type MenuItem } from '../../../ui/menu.tsx';
 import { UserRow } from '../../graph/relationships/user-row.tsx';
 import type { ListedUser } from '../../model/fragments.generated.ts';
 import { isViewer } from '../../model/viewer.ts';
+import { RevokeLinksField, revokeLinksIfChosen } from '../channel-links/revoke-field.tsx';
 import { ConfirmationDialog, type Confirmation } from './confirmation.tsx';
 import { setChannelRoleMutation, transferChannelMutation, type ChannelRole } from './operations.generated.ts';
 import { showError, type ChannelProps } from './state.ts';
@@ -54,7 +55,7 @@ export function MemberRow({ channel, change, user, listedAs, role: loadedRole, c
   const item = (icon: MenuItem['icon'], submit: string, next: ChannelRole, title: string, text: string): MenuItem => ({
     icon,
     text: submit,
-    isDanger: next === 'NONE' || next === 'BANNED',
+    isDanger: next === 'NONE',
     run: () => setConfirmation({ title, text, submit, run: () => setRole(next) }),
   });
   const items: MenuItem[] = [];
@@ -93,7 +94,19 @@ export function MemberRow({ channel, change, user, listedAs, role: loadedRole, c
       ),
     );
   if (!isViewer(handle) && role !== 'BANNED')
-    items.push(item('block', t('channels.ban'), 'BANNED', t('channels.confirmBan', { handle }), t('channels.banHint')));
+    items.push({
+      icon: 'block',
+      text: t('channels.ban'),
+      isDanger: true,
+      run: () =>
+        setConfirmation({
+          title: t('channels.confirmBan', { handle }),
+          text: t('channels.banHint'),
+          submit: t('channels.ban'),
+          fields: <RevokeLinksField channelId={channel.id} />,
+          run: (entered) => setRole('BANNED').then(() => revokeLinksIfChosen(channel.id, entered)),
+        }),
+    });
   return (
     <>
       <UserRow

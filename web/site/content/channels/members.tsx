@@ -13,6 +13,7 @@ import { createPaged } from '../../model/pagination.ts';
 import { storeUser } from '../../model/users.ts';
 import { navigate, route } from '../../navigation/router.ts';
 import type { Failures } from '../../components/people-picker/people-picker.tsx';
+import { RevokeLinksField, revokeLinksIfChosen } from '../channel-links/revoke-field.tsx';
 import { Inviting } from './inviting.tsx';
 import { MemberRow } from './member-row.tsx';
 import { channelManagersQuery, channelMembersQuery, setChannelRoleMutation, type ChannelRole } from './operations.generated.ts';
@@ -78,13 +79,18 @@ function People({ tab, managerIds, ...props }: ChannelProps & { readonly tab: Ta
     if (members.length > 0) showToast(members.map((handle) => t('channels.alreadyJoined', { handle })).join(' '));
     return Object.fromEntries(failures);
   }
+  async function ban(entered: FormValues): Promise<void> {
+    await showChanges(await setRole(enteredHandle(entered)));
+    await revokeLinksIfChosen(id, entered);
+  }
   return (
     <>
       {tab === 'INVITED' && <Inviting channelId={id} invite={invite} />}
       {tab === 'BANNED' && (
         <div class="channel-intro">
-          <Form submit={t('channels.ban')} kind="danger" onSubmit={(entered) => setRole(enteredHandle(entered)).then(showChanges)}>
+          <Form submit={t('channels.ban')} kind="danger" onSubmit={ban}>
             <HandleField hint={t('channels.banHint')} autocomplete="off" />
+            <RevokeLinksField channelId={id} />
           </Form>
         </div>
       )}

@@ -5,6 +5,7 @@ import { Form, type FormValues } from '../../../ui/form.tsx';
 import { showToast } from '../../../ui/toast.tsx';
 import { mutate, mutateOnce } from '../../model/mutate.ts';
 import { cachedPost } from '../../model/posts.ts';
+import { RevokeLinksField, revokeLinksIfChosen } from '../channel-links/revoke-field.tsx';
 import type { PostDialogProps } from '../posts/open-dialog.ts';
 import { summaryOf } from '../posts/summary.ts';
 import { pinChannelPostMutation, removeChannelPostMutation, setChannelRoleMutation } from './operations.generated.ts';
@@ -21,11 +22,14 @@ export function setPinnedInChannel(id: string, pinned: boolean): Promise<void> {
 export function RemovePostDialog({ id, onClose }: PostDialogProps) {
   // Another manager may remove the post while the dialog is open.
   const [post] = useState(cachedPost(id).peek());
+  const [bans, setBans] = useState(false);
   if (!post?.channel) return null;
   const { author, channel } = post;
-  const remove = async ({ reason = '', ban }: FormValues) => {
+  const remove = async (entered: FormValues) => {
+    const { reason = '', ban } = entered;
     // The ban comes first, so that nothing has changed if it is refused.
     if (ban) await mutate(setChannelRoleMutation, { id: channel.id, user: author.id, role: 'BANNED' });
+    await revokeLinksIfChosen(channel.id, entered);
     await mutateOnce(removeChannelPostMutation, { input: { id }, reason });
     onClose();
     cachedPost(id).value = null;
@@ -47,9 +51,10 @@ export function RemovePostDialog({ id, onClose }: PostDialogProps) {
           <small>{t('channelNotices.reasonHint')}</small>
         </label>
         <label class="check">
-          <input type="checkbox" name="ban" data-unguarded />
+          <input type="checkbox" name="ban" data-unguarded onChange={(event) => setBans(event.currentTarget.checked)} />
           {t('removals.alsoBan', { handle: author.handle })}
         </label>
+        {bans && <RevokeLinksField channelId={channel.id} />}
       </Form>
     </Dialog>
   );

@@ -1,4 +1,4 @@
-import { channelNotificationMessage, type DescribedKind } from '../../../../src/i18n/channel-notifications.ts';
+import { channelNotificationMessage, channelNotificationQuery, type DescribedKind } from '../../../../src/i18n/channel-notifications.ts';
 import { rich, t } from '../../../base/texts.ts';
 import { siteUrl } from '../../../base/urls.ts';
 import { Icon } from '../../../ui/icon.tsx';
@@ -11,7 +11,7 @@ import { isViewer } from '../../model/viewer.ts';
 import { cardLinkProps } from '../../navigation/router.ts';
 import type { Notification } from './live.ts';
 
-/** An invitation, a request to join, the answer to either, a transfer of ownership, or the removal of the viewer's post. */
+/** An invitation, a request to join, the answer to either, the use of a link, a transfer of ownership, or the removal of the viewer's post. */
 export function ChannelNotificationRow({
   notification: { kind, actor, channel, removal, createdAt },
 }: {
@@ -22,7 +22,7 @@ export function ChannelNotificationRow({
   const isNamed = !isViewer(actor.handle);
   const text = channelNotificationMessage(kind as DescribedKind, isNamed);
   const excerpt = removal?.post?.contentWarning ?? removal?.post?.text;
-  const path = removal?.post ? '/standing/removed' : `/channels/${channel.id}${kind === 'CHANNEL_REQUEST' ? '?people=requested' : ''}`;
+  const path = removal?.post ? '/standing/removed' : `/channels/${channel.id}${channelNotificationQuery(kind)}`;
   const values = {
     name: (
       <b>

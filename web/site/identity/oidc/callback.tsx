@@ -9,7 +9,7 @@ import { showToast } from '../../../ui/toast.tsx';
 import { Rules } from '../../instance/about/about.tsx';
 import { site } from '../../../base/site.ts';
 import { savedInvitation } from '../registration/invitation.ts';
-import { navigate } from '../../navigation/router.ts';
+import { isInvitationPath, navigate } from '../../navigation/router.ts';
 import { loadProvider, provider } from '../accounts/login-methods.ts';
 import { LoginPage } from '../accounts/login-controls.tsx';
 import { providerLogout, takePendingRedirect, type PendingRedirect } from './redirect.tsx';
@@ -61,9 +61,18 @@ async function finish(redirect: PendingRedirect | null): Promise<SignUpData | un
   }
   const { newcomer, logoutUrl, ...session } = await mutateOnce(loginByProviderMutation, { input });
   providerLogout.value = logoutUrl === null ? null : { name, url: logoutUrl };
-  if (newcomer) return { redirect, newcomer, ...(await execute(registrationRulesQuery)) };
+  if (newcomer) return prepareSignUp(redirect, newcomer);
   completeLogin(redirect, session);
   return undefined;
+}
+
+/** A newcomer may have opened an invitation, and then reached the provider through the login page. */
+async function prepareSignUp(redirect: PendingRedirect, newcomer: SignUpData['newcomer']): Promise<SignUpData> {
+  if (token.peek() !== null) throw new Error(t('signUp.hasAccount'));
+  const code = savedInvitation.peek();
+  const rules = await execute(registrationRulesQuery, { code });
+  const invitation = redirect.invitation ?? (rules.invitationValid ? code : undefined);
+  return { redirect: { ...redirect, invitation, from: isInvitationPath(redirect.from) ? '/' : redirect.from }, newcomer, ...rules };
 }
 
 function completeLogin({ from }: PendingRedirect, session: { readonly token: string | null }): void {

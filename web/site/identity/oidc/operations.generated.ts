@@ -14,10 +14,13 @@ export type Joining = 'APPROVAL' | 'CLOSED' | 'INVITED' | 'OPEN';
 
 export type ProviderAnswerInput = { readonly answer: string; readonly ticket: string };
 
-export type RegistrationRulesQuery = { readonly about: { readonly joining: Joining; readonly rules: ReadonlyArray<string> } };
+export type RegistrationRulesQuery = {
+  readonly about: { readonly joining: Joining; readonly rules: ReadonlyArray<string> };
+  readonly invitationValid: boolean;
+};
 export const registrationRulesQuery = (
-  "{about{joining rules}}"
-) as Operation<RegistrationRulesQuery, Record<string, never>>;
+  "query($code:String!){about{joining rules}invitationValid(code:$code)}"
+) as Operation<RegistrationRulesQuery, { readonly code: string }>;
 
 export type BeginProviderLoginMutation = {
   readonly result: {

@@ -11,11 +11,13 @@ import { Query } from '../../components/query.tsx';
 import { SiteLinks } from '../../instance/about/links.tsx';
 import { site, identity, logoUrl } from '../../../base/site.ts';
 import { mutate } from '../../model/mutate.ts';
+import { viewer } from '../../model/viewer.ts';
 import { useTitle } from '../../components/page-header.tsx';
 import { offerRecoveryCode } from '../accounts/recovery-code.tsx';
 import { ProviderButton } from '../oidc/provider-button.tsx';
 import { returnAfterLogin, route } from '../../navigation/router.ts';
 import { DemoUsers } from '../accounts/demo-users.tsx';
+import { HasAccount } from './has-account.tsx';
 import { savedInvitation } from './invitation.ts';
 import { registrationModeTexts } from '../../instance/about/registration-modes.ts';
 import { signUpQuery, registerMutation, type SignUpQuery } from './operations.generated.ts';
@@ -30,6 +32,12 @@ interface RegistrationProps extends SignUpQuery {
 }
 
 export function Join() {
+  const { key } = route.value;
+  const code = useMemo(() => location.hash.slice(1), [key]);
+  return viewer.value ? <HasAccount handle={viewer.value.handle} code={code} /> : <SignUpPage />;
+}
+
+function SignUpPage() {
   const [handle, setHandle] = useState('');
   useTitle(t('signUp.submit'));
   const { key } = route.value;

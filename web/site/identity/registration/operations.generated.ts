@@ -56,6 +56,13 @@ export const signUpQuery = (
   "query($code:String!){about{rules contact joining}invitationValid(code:$code)inviterName(code:$code)sendsMail}"
 ) as Operation<SignUpQuery, { readonly code: string }>;
 
+export type InvitedChannelsQuery = {
+  readonly invitationChannels: ReadonlyArray<{ readonly id: string; readonly name: string }>;
+};
+export const invitedChannelsQuery = (
+  "query($code:String!){invitationChannels(code:$code){id name}}"
+) as Operation<InvitedChannelsQuery, { readonly code: string }>;
+
 export type RegistrationSettingsQuery = {
   readonly viewerRole: Role | null;
   readonly about: {
