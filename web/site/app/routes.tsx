@@ -8,7 +8,7 @@ import { suspensionPass } from '../model/suspension-pass.ts';
 import { registerRoutes } from '../navigation/router.ts';
 import { Empty } from '../components/empty.tsx';
 import { Profile } from './profile.tsx';
-import { Everyone, Hashtag, Home, Saved } from '../feeds/timelines/pages.tsx';
+import { Everyone, Home } from '../feeds/timelines/pages.tsx';
 import { Welcome } from './welcome.tsx';
 import { isMembersOnly, site } from '../../base/site.ts';
 import { normalizeAddress } from '../../../src/text/addresses.ts';
@@ -16,6 +16,8 @@ import { normalizeAddress } from '../../../src/text/addresses.ts';
 type Routes = Readonly<Record<string, (props: object) => ComponentChildren>>;
 
 const Login = lazy(async () => (await import('../identity/accounts/login.tsx')).Login);
+const Hashtag = lazy(async () => (await import('../feeds/timelines/other-pages.tsx')).Hashtag);
+const Saved = lazy(async () => (await import('../feeds/timelines/other-pages.tsx')).Saved);
 const ListPage = lazy(async () => (await import('../feeds/lists/list.tsx')).ListPage);
 const ChannelsPage = lazy(async () => (await import('./channels.tsx')).ChannelsPage);
 const ModerationPage = lazy(async () => (await import('../moderation/cases/page.tsx')).ModerationPage);

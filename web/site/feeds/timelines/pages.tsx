@@ -1,11 +1,10 @@
-import { useEffect, useMemo, useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import { t } from '../../../base/texts.ts';
 import { lazy } from '../../../ui/lazy.tsx';
 import { Spinner } from '../../../ui/spinner.tsx';
 import { outbox } from '../../model/outbox.ts';
 import { publicTimeline, getTimeline, type Timeline } from './timeline.ts';
 import { deletedChannels, restoredChannels } from '../../model/unread.ts';
-import { viewer } from '../../model/viewer.ts';
 import { CommunityHeader } from '../../components/community-header.tsx';
 import { PageHeader } from '../../components/page-header.tsx';
 import { followsNobody, hasFollowedSuggestion } from '../suggestions/suggestions.ts';
@@ -14,16 +13,8 @@ import { TimelineView } from './timeline-view.tsx';
 import { AddressPrompt } from '../../identity/email/prompt.tsx';
 import { Composer, Outbox, StrandedDrafts } from '../../content/posts/composer/lazy.tsx';
 import { announcements, loadAnnouncements } from '../../moderation/announcements/live.ts';
-import { route } from '../../navigation/router.ts';
 import { Empty } from '../../components/empty.tsx';
-import {
-  likedPostsQuery,
-  homeQuery,
-  homeChangesSubscription,
-  hashtagTimelineQuery,
-  hashtagPostsSubscription,
-  bookmarkedPostsQuery,
-} from './operations.generated.ts';
+import { homeQuery, homeChangesSubscription } from './operations.generated.ts';
 import { loadSuggestedChannels, suggestedChannels } from '../../content/channels/suggested/suggestions.ts';
 import { role } from '../../identity/roles/role.ts';
 import { siteUrl } from '../../../base/urls.ts';
@@ -129,43 +120,6 @@ export function Everyone() {
     <>
       <CommunityHeader />
       <TimelineView label={t('timelines.public')} timeline={timeline} empty={<Empty title={t('timelines.empty')} />} />
-    </>
-  );
-}
-
-const FollowTag = lazy(async () => (await import('../../graph/followed-tags/follow-tag.tsx')).FollowTag, { hideSpinner: true });
-
-export function Hashtag({ tag }: { readonly tag: string }) {
-  // Each visit loads it again, because the viewer may have joined a channel since the last one.
-  const timeline = getTimeline(`#${tag} ${route.value.key}`, {
-    query: hashtagTimelineQuery,
-    live: hashtagPostsSubscription,
-    variables: { tag },
-  });
-  return (
-    <>
-      <PageHeader title={`#${tag}`} hasBack>
-        {viewer.value && <FollowTag tag={tag} />}
-      </PageHeader>
-      <TimelineView
-        label={t('timelines.hashtag', { tag })}
-        timeline={timeline}
-        empty={<Empty title={t('timelines.hashtagEmpty', { tag })} />}
-      />
-    </>
-  );
-}
-
-/** The viewer's likes or bookmarks. */
-export function Saved({ name, title }: { readonly name: 'liked' | 'bookmarked'; readonly title: string }) {
-  const { key } = route.value;
-  const query = name === 'liked' ? likedPostsQuery : bookmarkedPostsQuery;
-  const timeline = useMemo(() => getTimeline(`${name} ${key}`, { query }), [name, key]);
-  const text = name === 'liked' ? t('timelines.likesEmpty') : t('timelines.bookmarksEmpty');
-  return (
-    <>
-      <PageHeader title={title} hasBack />
-      <TimelineView label={title} timeline={timeline} empty={<Empty title={t('common.empty')} text={text} />} showsMuted />
     </>
   );
 }
