@@ -22,6 +22,8 @@ export const coverUrl = signal(imageUrl('cover'));
 export const site = {
   /** With `--backend-only`, visitors can only log in. */
   isBackendOnly: metaContent('name="backend-only"') !== undefined,
+  /** False if `--internet-access` rules Web Push out. */
+  sendsPush: metaContent('name="sends-push"') !== undefined,
   /** The host in the addresses of local users. Undefined without `--federation`. */
   federationHost: metaContent('name="federation-host"'),
   /** Making a site members-only pauses federation. */

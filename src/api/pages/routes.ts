@@ -109,7 +109,12 @@ export async function addSiteRoutes(
   if (!hasSite) return;
 
   const federationHost = services.fediverse && new URL(publicUrl!).host;
-  const renderPage = createSitePage(readFileSync(join(folder, 'index.html'), 'utf8'), backendOnly, federationHost);
+  const renderPage = createSitePage(
+    readFileSync(join(folder, 'index.html'), 'utf8'),
+    backendOnly,
+    federationHost,
+    services.webPush.canSend,
+  );
   await app.register((files) => addStaticFiles(files, folder));
   // Standalone HTML pages, separate from the main app.
   for (const page of readdirSync(folder)) {

@@ -41,6 +41,7 @@ export function createSitePage(
   index: string,
   backendOnly = false,
   federationHost?: string,
+  sendsPush = false,
 ): (
   path: string,
   content: PageContent,
@@ -51,6 +52,7 @@ export function createSitePage(
   const title = /<title>[^<]*<\/title>/;
   const mode = backendOnly ? '<meta name="backend-only" content="true" />' : '';
   const federation = federationHost ? html`<meta name="federation-host" content="${federationHost}" />`.markup : '';
+  const push = sendsPush ? '<meta name="sends-push" content="true" />' : '';
   return (path, content, publicUrl, site, isMembersOnly) => {
     // URLs in the page are relative to the site's root, which may be behind a path prefix.
     const depth = path.split('/').length - 2;
@@ -63,7 +65,7 @@ export function createSitePage(
     return applyAppearance(index, site)
       .replace('<html lang="en"', `<html lang="${site.language}" dir="${directionOf(site.language)}"`)
       .replace(title, () => renderHead(content, image, site).markup)
-      .replace('<head>', (head) => head + base + mode + federation + postLength + community + (isMembersOnly ? membersOnlyTags : ''))
+      .replace('<head>', (head) => head + base + mode + federation + push + postLength + community + (isMembersOnly ? membersOnlyTags : ''))
       .replace('<body>', (body) => body + noscript);
   };
 }

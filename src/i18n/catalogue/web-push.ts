@@ -73,6 +73,22 @@ export const webPushTexts = {
     ja: 'サイトを閉じていても、この端末に通知が届きます。ログアウトすると止まります。',
     ar: 'تصلك الإشعارات على هذا الجهاز حتى إن لم يكن الموقع مفتوحًا، وتتوقف عند تسجيل الخروج.',
   },
+  'push.offer': {
+    en: 'Get news, replies and messages on this device, even when the site is not open.',
+    de: 'Erhalte Neuigkeiten, Antworten und Nachrichten auf diesem Gerät, auch wenn die Website nicht geöffnet ist.',
+    es: 'Recibe novedades, respuestas y mensajes en este dispositivo aunque el sitio no esté abierto.',
+    fr: 'Reçois les nouvelles, les réponses et les messages sur cet appareil, même quand le site n’est pas ouvert.',
+    ja: 'サイトを閉じていても、ニュース、返信、メッセージをこの端末で受け取れます。',
+    ar: 'تصلك الأخبار والردود والرسائل على هذا الجهاز حتى إن لم يكن الموقع مفتوحًا.',
+  },
+  'push.enabled': {
+    en: 'Push notifications are on for this device.',
+    de: 'Push-Benachrichtigungen sind auf diesem Gerät aktiviert.',
+    es: 'Las notificaciones push están activadas en este dispositivo.',
+    fr: 'Les notifications push sont activées sur cet appareil.',
+    ja: 'この端末のプッシュ通知をオンにしました。',
+    ar: 'الإشعارات الفورية مفعّلة على هذا الجهاز.',
+  },
   'push.disable': {
     en: 'Turn off push notifications',
     de: 'Push ausschalten',

@@ -162,7 +162,7 @@ export async function startSystem(
     announcementWatchers: {} as NetworkServices['announcementWatchers'],
     accountStatusWatchers: {} as NetworkServices['accountStatusWatchers'],
     pushNotifier: { push: async () => undefined },
-    webPush: { push: async () => undefined, publicKey: async () => '', ownServices: [], wake() {}, async close() {} },
+    webPush: { push: async () => undefined, publicKey: async () => '', ownServices: [], canSend: false, wake() {}, async close() {} },
     readMarkers: createReadMarkers(counted, log.id),
     readWatchers: new ReadWatchers({ ...ports, transport, space: 'test' }),
     notificationFeed: {} as NetworkServices['notificationFeed'],

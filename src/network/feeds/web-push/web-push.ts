@@ -1,6 +1,7 @@
 import type { EventLog } from '../../../events/event-log.ts';
 import { unpackPosition, type Position } from '../../../events/position.ts';
 import type { GatewayServices } from '../../../gateway/context.ts';
+import { noInternet } from '../../../platform/http/internet.ts';
 import type { SiteKey } from '../../../platform/site-key.ts';
 import { languageNames, type Language } from '../../../i18n/text.ts';
 import type { AboutSite } from '../../instance/about/about.ts';
@@ -26,6 +27,8 @@ export interface WebPush extends PushNotifier {
   publicKey(): Promise<string>;
   /** Origins that are exempt from the HTTPS and public address checks. */
   readonly ownServices: readonly string[];
+  /** False if the settings allow no push service at all. */
+  readonly canSend: boolean;
   wake(): void;
   close(): Promise<void>;
 }
@@ -99,6 +102,7 @@ export function startWebPush(ports: Ports, destinations: Destinations): WebPush 
       wake();
     },
     publicKey: async () => (await keys()).publicKey,
+    canSend: destinations.internet !== noInternet || destinations.privateOrigins.length > 0,
     ownServices: destinations.privateOrigins,
     wake,
     async close() {

@@ -19,6 +19,7 @@ import { loadSuggestedChannels, suggestedChannels } from '../../content/channels
 import { role } from '../../identity/roles/role.ts';
 import { siteUrl } from '../../../base/urls.ts';
 import { isSmallCommunity } from '../../../base/site.ts';
+import { offersPush } from '../web-push/preference.ts';
 
 const RestoredChannelsNotice = lazy(async () => (await import('../../content/channels/restored.tsx')).RestoredChannelsNotice, {
   hideSpinner: true,
@@ -32,6 +33,7 @@ const UnreadAnnouncements = lazy(async () => (await import('../../moderation/ann
 const SuggestedChannels = lazy(async () => (await import('../../content/channels/suggested/card.tsx')).SuggestedChannels, {
   hideSpinner: true,
 });
+const PushOffer = lazy(async () => (await import('../web-push/offer.tsx')).PushOffer, { hideSpinner: true });
 
 export function Home() {
   const timeline = getTimeline('home', { query: homeQuery, live: homeChangesSubscription });
@@ -49,6 +51,7 @@ export function Home() {
         {deletedChannels.value.length > 0 && <DeletedChannelsNotice />}
         {hasUnreadAnnouncements() && <UnreadAnnouncements />}
         <AddressPrompt onSettled={() => setPromptSettled(true)} />
+        {offersPush() && <PushOffer />}
         {hasSuggestedChannels() && <SuggestedChannels onJoin={() => void timeline.refresh()} />}
       </div>
       <Outbox />
@@ -95,6 +98,7 @@ function useReady(timeline: Timeline, isPromptSettled: boolean): boolean {
     void Promise.all([
       loadAnnouncements().then(() => (hasUnreadAnnouncements() ? UnreadAnnouncements.preload() : undefined)),
       loadSuggestedChannels().then(() => (hasSuggestedChannels() ? SuggestedChannels.preload() : undefined)),
+      offersPush() ? PushOffer.preload() : undefined,
     ]).then(() => setNoticesSettled(true));
     const timer = setTimeout(() => setSkipsWait(true), noticesWaitMsMax);
     return () => clearTimeout(timer);

@@ -1,9 +1,8 @@
 import { useRef, useState } from 'preact/hooks';
-import { ApiError } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
-import { allKinds, pushChoice, type PushKinds } from './preference.ts';
-import { turnPushOff, turnPushOn } from './subscription.ts';
+import { allKinds, pushChoice, supportsPush, type PushKinds } from './preference.ts';
+import { describePushError, requirePermission, turnPushOff, turnPushOn } from './subscription.ts';
 import './settings.css';
 
 const labels = [
@@ -18,7 +17,7 @@ export function PushSettings() {
   return (
     <section class="push-settings">
       <h2>{t('push.title')}</h2>
-      {'serviceWorker' in navigator && 'PushManager' in window ? <Choices /> : <p>{unsupportedText}</p>}
+      {supportsPush() ? <Choices /> : <p>{unsupportedText}</p>}
     </section>
   );
 }
@@ -33,14 +32,11 @@ function Choices() {
     setProblem('');
     setPending(next);
     try {
-      // Request permission first, because Safari allows it only directly after a click.
-      if (next && Notification.permission !== 'granted' && (await Notification.requestPermission()) !== 'granted') {
-        throw new ApiError(t('push.denied'), 'FORBIDDEN');
-      }
+      if (next) await requirePermission();
       const apply = () => (next ? turnPushOn(next) : turnPushOff());
       await (last.current = last.current.then(apply, apply));
     } catch (error) {
-      setProblem(error instanceof ApiError ? error.message : t('push.unreachable'));
+      setProblem(describePushError(error));
     }
     setPending((latest) => (latest === next ? undefined : latest));
   };

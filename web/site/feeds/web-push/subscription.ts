@@ -1,9 +1,17 @@
 import { siteUrl } from '../../../base/urls.ts';
-import { execute, token } from '../../../base/api.ts';
-import { language } from '../../../base/texts.ts';
+import { ApiError, execute, token } from '../../../base/api.ts';
+import { language, t } from '../../../base/texts.ts';
 import { mutateOnce } from '../../model/mutate.ts';
-import { allKinds, pushChoice, type PushKinds } from './preference.ts';
+import { allKinds, isPushDecided, pushChoice, type PushKinds } from './preference.ts';
 import { webPushKeyQuery, unsubscribeWebPushMutation, subscribeWebPushMutation } from './operations.generated.ts';
+
+/** Call it before anything else in a click handler, because Safari asks only directly after a click. */
+export async function requirePermission(): Promise<void> {
+  if (Notification.permission !== 'granted' && (await Notification.requestPermission()) !== 'granted')
+    throw new ApiError(t('push.denied'), 'FORBIDDEN');
+}
+
+export const describePushError = (error: unknown): string => (error instanceof ApiError ? error.message : t('push.unreachable'));
 
 /** Requires notification permission. */
 export async function turnPushOn(kinds: PushKinds): Promise<void> {
@@ -23,6 +31,7 @@ export async function turnPushOn(kinds: PushKinds): Promise<void> {
   const { endpoint = '', keys: { p256dh = '', auth = '' } = {} } = subscription.toJSON();
   await mutateOnce(subscribeWebPushMutation, { input: { endpoint, p256dh, auth, ...kinds, threads: true, language } });
   pushChoice.value = { token: requestToken, kinds };
+  isPushDecided.value = true;
 }
 
 /** Also closes visible notifications, so that the device's next user cannot read them. */
