@@ -17,6 +17,14 @@ export const timelinesTexts = {
     ja: 'まだ投稿がありません',
     ar: 'لا منشورات بعد',
   },
+  'timelines.allReplies': {
+    en: 'Show all replies',
+    de: 'Alle Antworten anzeigen',
+    es: 'Mostrar todas las respuestas',
+    fr: 'Afficher toutes les réponses',
+    ja: 'すべての返信を表示',
+    ar: 'عرض كل الردود',
+  },
   'timelines.newPosts': {
     en: { one: '{count} new post', other: '{count} new posts' },
     de: { one: '{count} neuer Beitrag', other: '{count} neue Beiträge' },

@@ -35,7 +35,7 @@ export async function compareMemory(
     const owner = viewers[(index + 1) % viewers.length]!.id;
     const [profile] = await readUserTimelines(live, log.id, viewer, [owner], wholeProfile, range);
     const pages = [
-      ['home timeline', homePage(memory, viewer, true, range), await readHomeTimeline(live, log.id, viewer, range)],
+      ['home timeline', homePage(memory, viewer, {}, range), await readHomeTimeline(live, log.id, viewer, range)],
       [`posts of ${owner}`, profilePage(memory, viewer, owner, wholeProfile, range), profile!],
       ['public timeline', publicPage(memory, viewer, range), await readPublicTimeline(live, log.id, viewer, range)],
     ] as const;

@@ -48,7 +48,7 @@ export async function visibleInMemory(
   return surfaces({
     link: (await cache.post(viewerId, postId)) !== null,
     profile: has(profilePage(index, viewerId, authorId, wholeProfile, range)),
-    home: viewerId !== null && has(homePage(index, viewerId, true, range)),
+    home: viewerId !== null && has(homePage(index, viewerId, {}, range)),
     channel: has(profilePage(index, viewerId, channelId, wholeProfile, range)),
     public: has(publicPage(index, viewerId, range)),
   });

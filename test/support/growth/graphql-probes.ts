@@ -99,6 +99,7 @@ export const graphqlProbes: readonly Probe[] = [
   fieldPages('Channel.members, requests', 'star', ofChannel(`members(role: REQUESTED, $page) ${users}`, '<forum>')),
   fieldPages('Channel.members, banned', 'star', ofChannel(`members(role: BANNED, $page) ${users}`, '<closed>')),
   fieldPages('Query.homeTimeline, channel', 'listener', `homeTimeline($page) ${posts}`),
+  fieldPages('Query.homeTimeline, channel with replies', 'listener', `homeTimeline($page includeChannelReplies: true) ${posts}`),
   fieldPages('Query.homeTimeline, hidden channel', 'hider', `homeTimeline($page) ${posts}`),
   fieldPages('Query.notifications, requests to join', 'star', `notifications(includeChannels: true, $page) ${channelNotices}`),
   fieldPages('Query.notifications, invitations', 'joiner', `notifications(includeChannels: true, $page) ${channelNotices}`),

@@ -30,3 +30,17 @@ test('does not repeat the shown or collapsed posts of a group on an older page',
     [{ postId: 'abx', showsParentExcerpt: true, isInThread: false }],
   ]);
 });
+
+test('a busy thread in a channel appears once, with its first post and its three newest replies', () => {
+  const page = (from: number, to: number, ...more: string[]): Entry[] => {
+    const ids = Array.from({ length: to - from + 1 }, (_, index) => `r${from + index}`);
+    const group = ['first', ...ids].map((id) => ({ id, parentId: id === 'first' ? undefined : 'first', foldedIds: [] }));
+    const replies = ids.toReversed().map((id) => ({ ...entry(id, id), group, repliesTo: 'first' }));
+    return [...replies, ...more.map((id) => ({ ...entry(id, id), ...(id === 'first' && { group }) }))];
+  };
+  const shown = (...pages: Entry[][]) =>
+    buildRows(pages).map((rows) => rows.map(({ postId, allRepliesAt }) => (allRepliesAt ? `${allRepliesAt}…${postId}` : postId)));
+  expect(shown(page(31, 50), page(11, 30), page(1, 10, 'first', 'other'))).toEqual([['first', 'first…r48', 'r49', 'r50'], [], ['other']]);
+  expect(shown(page(49, 50), page(29, 48))).toEqual([['first', 'r49', 'r50'], ['first…r48']]);
+  expect(shown(page(1, 9).map((each) => ({ ...each, repliesTo: undefined })))[0]).toHaveLength(10);
+});

@@ -18,6 +18,14 @@ import { isInChannel, isOnAuthorsTimeline } from '../../visibility/timelines-sql
 // Timelines are merged on read: the query takes each followee's newest entries from an index, picks the newest of those, and only then
 // reads their rows. Its cost depends only on the number of followees.
 
+/** The variants of a home timeline. */
+export interface HomeFilter {
+  /** Includes the viewer's own posts and reposts. The default is true. */
+  readonly own?: boolean | undefined;
+  /** Includes every reply in the viewer's channels, whomever it addresses. */
+  readonly channelReplies?: boolean | undefined;
+}
+
 /** A repost is omitted if the original is in the same timeline and is less than this much older. */
 export const repostDedupWindowMs = 24 * 3_600_000;
 
@@ -42,16 +50,16 @@ export function homeCtes(viewer: string, owners = viewerAndFollowees(viewer), re
  */
 const postShows = (viewer: UserSql): string => `not posts.history and ${isWantedInHome(viewer)}`;
 
-export const isWantedInHome = (viewer: UserSql): string => `
-  (posts.author_id = ${viewer} or (
-    (posts.parent_author_id is null or posts.parent_author_id = posts.author_id or posts.parent_author_id in (select id from reply_targets))
-    and ${passesMutesAndBlocks(viewer)} and ${isInAudienceAsFollower(viewer)}))`;
+const passesReplyRule = `(posts.parent_author_id is null or posts.parent_author_id = posts.author_id or posts.parent_author_id in (select id from reply_targets))`;
+
+export const isWantedInHome = (viewer: UserSql, allReplies = false): string => `
+  (posts.author_id = ${viewer} or (${allReplies || passesReplyRule} and ${passesMutesAndBlocks(viewer)} and ${isInAudienceAsFollower(viewer)}))`;
 
 /**
  * Selects the entries (place, post_id, reposted_by) of each user and channel in `known`. `condition` filters on `place`, and may end with
- * ORDER BY and LIMIT. `own` includes the viewer's entries.
+ * ORDER BY and LIMIT.
  */
-export function ownerEntries(viewer: UserSql, condition: string, own = true): string {
+export function ownerEntries(viewer: UserSql, condition: string, { own = true, channelReplies }: HomeFilter = {}): string {
   const from = own ? 'present' : `(select id from present where id <> ${viewer})`;
   const repostShows = `${passesHomeRules(viewer)} and not ${isWithheld(viewer, 'posts.author_id')} and not (
     reacted_at - posts.created_at < ${repostDedupWindowMs} and posts.author_id in (select id from known) and ${postShows(viewer)})`;
@@ -62,7 +70,7 @@ export function ownerEntries(viewer: UserSql, condition: string, own = true): st
       union all
       (select place, id, null from ${live}.posts
         where ${isChannel('owner.id')} and owner.id not in (select followee from hidden_reposters_and_channels) and ${isInChannel('owner.id')}
-          and (${own} or author_id <> ${viewer}) and (${isWantedInHome(viewer)} and not ${isInactive('posts.author_id')}
+          and (${own} or author_id <> ${viewer}) and (${isWantedInHome(viewer, channelReplies)} and not ${isInactive('posts.author_id')}
           and not ${isWithheld(viewer, 'posts.author_id')}) is true and ${condition})
       union all
       (select place, post_id, user_id from ${live}.reposts
@@ -72,9 +80,9 @@ export function ownerEntries(viewer: UserSql, condition: string, own = true): st
 }
 
 /** Selects the same entries as `ownerEntries`, plus the public posts that appear only because of a followed tag. */
-export function homeEntries(viewer: UserSql, condition: string, own = true): string {
+export function homeEntries(viewer: UserSql, condition: string, filter: HomeFilter = {}): string {
   const shows = `${isListedFor(viewer)} and not (posts.author_id in (select id from known) and ${postShows(viewer)})`;
-  return `${ownerEntries(viewer, condition, own)}
+  return `${ownerEntries(viewer, condition, filter)}
     union all
     select distinct tagged.* from ${live}.followed_tags followed cross join lateral (
       ${selectTaggedEntries('followed.tag', shows, condition)}
@@ -84,18 +92,22 @@ export function homeEntries(viewer: UserSql, condition: string, own = true): str
     where followed.user_id = ${viewer}`;
 }
 
-function homeList(name: string, own: boolean): List {
+function homeList(filter: HomeFilter): List {
   return {
-    name,
+    name: `home-timeline${filter.own === false ? '-without-own' : ''}${filter.channelReplies ? ' replies' : ''}`,
     schema: live,
     with: `${homeCtes('$3')},`,
-    entries: (condition) => homeEntries('$3', condition, own),
-    page: ({ condition, order, limit }) => `${homeEntries('$3', condition, own)} order by place ${order} limit ${limit}`,
+    entries: (condition) => homeEntries('$3', condition, filter),
+    page: ({ condition, order, limit }) => `${homeEntries('$3', condition, filter)} order by place ${order} limit ${limit}`,
   };
 }
-const home = homeList('home-timeline', true);
-const homeWithoutOwn = homeList('home-timeline-without-own', false);
 
-export function readHomeTimeline(db: Queryable, logId: LogId, viewer: UserId, range: PageRange, own = true): Promise<Page<PostRow>> {
-  return readPage(db, logId, own ? home : homeWithoutOwn, entryRows, range, [viewer]);
+export function readHomeTimeline(
+  db: Queryable,
+  logId: LogId,
+  viewer: UserId,
+  range: PageRange,
+  filter: HomeFilter = {},
+): Promise<Page<PostRow>> {
+  return readPage(db, logId, homeList(filter), entryRows, range, [viewer]);
 }

@@ -6,6 +6,7 @@ import type { CatchUp } from './subscriptions/queries.ts';
 import type { ChannelTab, ProfileFilter } from './queries.ts';
 import type { PageRange } from '../../../projections/pages.ts';
 import { postEdge } from '../../model/rows/edges.ts';
+import type { HomeFilter } from './home.ts';
 import type { Entry } from './entry.ts';
 import { IndexedHydrationCache } from './hydration/cache.ts';
 import type { IndexUpdater } from './log/index-updater.ts';
@@ -61,14 +62,13 @@ export class TimelinePages implements Hydration {
     this.#checkpoint = new SharedRead(() => findCheckpoint(ports.database, live));
   }
 
-  /** `own` includes the viewer's own posts and reposts. */
-  async home(viewer: UserId, own: boolean, range: PageRange, counts: Counts): Promise<Connection<PostRow>> {
+  async home(viewer: UserId, filter: HomeFilter, range: PageRange, counts: Counts): Promise<Connection<PostRow>> {
     const { readModel, log } = this.#ports;
     const found = await this.#fromMemory(range, counts, {
-      finders: [(index, part) => homePage(index, viewer, own, part)],
+      finders: [(index, part) => homePage(index, viewer, filter, part)],
       edgeOf: (entry) => entry.homeEdge,
     });
-    return found?.[0] ?? toConnection(await readModel.homeTimeline(viewer, range, own), log.id, (row) => postEdge('home', row));
+    return found?.[0] ?? toConnection(await readModel.homeTimeline(viewer, range, filter), log.id, (row) => postEdge('home', row));
   }
 
   /** Undefined if the caller has to query the database. */
@@ -143,9 +143,9 @@ export class TimelinePages implements Hydration {
   /** Drop-in replacements for two catch-up queries, which try memory first. */
   readonly catchUps: Pick<TimelineReads, 'homeCatchUp' | 'homeChangesCatchUp'> = {
     homeCatchUp: async (...args) => (await this.#catchUp(...args)) ?? this.#ports.readModel.homeCatchUp(...args),
-    homeChangesCatchUp: async (...args) => {
-      const found = await this.#catchUp(...args, (index) => index.hasOnlyGrownSince(args[1]));
-      return found ? { ...found, gone: [], reset: false } : this.#ports.readModel.homeChangesCatchUp(...args);
+    homeChangesCatchUp: async (viewer, after, limit, filter) => {
+      const found = await this.#catchUp(viewer, after, limit, filter, (index) => index.hasOnlyGrownSince(after));
+      return found ? { ...found, gone: [], reset: false } : this.#ports.readModel.homeChangesCatchUp(viewer, after, limit, filter);
     },
   };
 
@@ -246,12 +246,13 @@ export class TimelinePages implements Hydration {
     viewer: UserId,
     after: Position | undefined,
     limit: number,
+    filter: HomeFilter = {},
     canServe: (index: TimelineIndex) => boolean = () => true,
   ): Promise<CatchUp | undefined> {
     const index = await this.#currentIndex();
     if (index === undefined || after === undefined || !canServe(index)) return undefined;
     const { position } = index;
-    const found = homePage(index, viewer, true, { count: limit, before: after });
+    const found = homePage(index, viewer, filter, { count: limit, before: after });
     if (found === undefined || found.hasNextPage) return undefined;
     const relations = index.relations.relationsOf(viewer);
     const rows = await this.#counts.hydrate(found.entries);

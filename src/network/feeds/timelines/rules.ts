@@ -13,6 +13,8 @@ export interface TimelineView extends Viewer {
   readonly owners: Pick<ReadonlySet<UserId>, 'has'>;
   /** The users whose reposts the viewer hides, and the channels whose posts they hide. */
   readonly hiddenRepostersAndChannels?: ReadonlySet<UserId>;
+  /** As in `HomeFilter`. */
+  readonly channelReplies?: boolean | undefined;
   /** Set only for list timelines. */
   readonly replyPolicy?: ReplyPolicy;
 }
@@ -40,8 +42,9 @@ export function showsOnProfile(viewer: Viewer, entry: Entry, authorState: Accoun
   return canViewPost(viewer, entry, authorState) && !isBlocked(viewer, entry.ownerId, 'active');
 }
 
-function belongsInHome(view: TimelineView, { row: { author, parentAuthorId, history } }: Entry): boolean {
+function belongsInHome(view: TimelineView, { row: { author, parentAuthorId, history, channel } }: Entry): boolean {
   if (history) return false;
+  if (view.channelReplies && channel !== undefined) return true;
   return parentAuthorId === null || parentAuthorId === author.id || author.id === view.viewerId || isReplyTarget(view, parentAuthorId);
 }
 

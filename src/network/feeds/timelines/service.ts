@@ -20,6 +20,7 @@ import type { LiveStream } from '../../../gateway/live/live-stream.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
 import type { FeedItem } from '../../model/live/feed-item.ts';
 import { withFetchedPosts } from './fetched-posts.ts';
+import type { HomeFilter } from './home.ts';
 import type { PublicFilter, TimelineScope } from './scope.ts';
 import { parseTag } from '../../../text/tags.ts';
 
@@ -30,7 +31,12 @@ export interface CountsOption {
 
 type PageInput = PageArguments & AtLeast;
 
-export interface HomeInput extends PageInput {
+interface RepliesInput {
+  /** Whether to include every reply in the viewer's channels. */
+  readonly includeChannelReplies?: boolean | null;
+}
+
+export interface HomeInput extends PageInput, RepliesInput {
   /** Whether to include the viewer's own posts and reposts. The default is true. */
   readonly own?: boolean | null;
 }
@@ -60,7 +66,7 @@ export async function getHomeTimeline(
   await waitForAtLeast(context, ['network'], input.atLeast);
   const page = await withoutMutedWords(context, 'home', range, (part) =>
     withFetchedPosts(context, viewerId, part, (regular) =>
-      services.timelinePages.home(viewerId, input.own ?? true, regular, counts && loaders),
+      services.timelinePages.home(viewerId, { own: input.own ?? true, ...homeFilterOf(input) }, regular, counts && loaders),
     ),
   );
   // A deleted user may still have a session. Checking can cost a statement, so it is only done for empty pages.
@@ -68,6 +74,8 @@ export async function getHomeTimeline(
   if (mayBeDeleted && (await isViewerInactive({ ...context, viewerId }))) throw apiError('UNAUTHENTICATED');
   return page;
 }
+
+const homeFilterOf = ({ includeChannelReplies }: RepliesInput): HomeFilter => ({ channelReplies: includeChannelReplies ?? false });
 
 export async function getPublicTimeline(
   context: Context,
@@ -137,19 +145,19 @@ export function getUserTimeline(
   return pages.load(userId, pageRange(input, `user/${userId}`, services.logId));
 }
 
-export function watchHomeTimeline(context: Context, input: ResumeArguments, { counts }: CountsOption = {}): PostStream {
+export function watchHomeTimeline(context: Context, input: ResumeArguments & RepliesInput, { counts }: CountsOption = {}): PostStream {
   const { services } = context;
-  return services.liveFeed.homeTimeline(viewerOf(context), resumePosition(input, 'home', services), counts);
+  return services.liveFeed.homeTimeline(viewerOf(context), resumePosition(input, 'home', services), counts, homeFilterOf(input));
 }
 
 /** Also delivers removals and resets. Those have no cursors, so clients resume from a position. */
 export function watchHomeTimelineChanges(
   context: Context,
-  { since = null }: Pick<ResumeArguments, 'since'>,
+  { since = null, ...input }: Pick<ResumeArguments, 'since'> & RepliesInput,
   { counts }: CountsOption = {},
 ): LiveStream<FeedItem> {
   const { services } = context;
-  return services.liveFeed.homeTimelineChanges(viewerOf(context), resumePosition({ since }, 'home', services), counts);
+  return services.liveFeed.homeTimelineChanges(viewerOf(context), resumePosition({ since }, 'home', services), counts, homeFilterOf(input));
 }
 
 export async function watchUserTimeline(

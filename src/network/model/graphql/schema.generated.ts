@@ -3454,6 +3454,7 @@ export interface FieldArguments {
     readonly before?: string | null;
     readonly atLeast?: Position | null;
     readonly own: boolean | null;
+    readonly includeChannelReplies: boolean | null;
   };
   'Query.invitationChannels': {
     readonly code: string;
@@ -3693,9 +3694,11 @@ export interface FieldArguments {
   'Subscription.homeTimeline': {
     readonly after?: string | null;
     readonly since?: Position | null;
+    readonly includeChannelReplies: boolean | null;
   };
   'Subscription.homeTimelineChanges': {
     readonly since?: Position | null;
+    readonly includeChannelReplies: boolean | null;
   };
   'Subscription.listTimeline': {
     readonly id: string;

@@ -83,7 +83,7 @@ async function start({ indexBytesMax = 2 ** 26, counts = false, isLoading = fals
   postgres.cleanUp(() => (Object.values(gates).forEach((gate) => gate.open()), close()));
   const page = async () => {
     await reach((await writer.log.tail())!.position);
-    return (await timelinePages.home(writer.userId(0), true, { take: 'first', count: 9 }, false)).edges.map(({ node }) => node);
+    return (await timelinePages.home(writer.userId(0), {}, { take: 'first', count: 9 }, false)).edges.map(({ node }) => node);
   };
   const pageFromMemory = () =>
     eventually(async () => {

@@ -101,15 +101,15 @@ function drawTimelines(
   viewer: UserId | null,
   owner: UserId,
 ): readonly TimelineReaders[] {
-  const own = float() < 0.8;
+  const variant = { own: float() < 0.8, channelReplies: float() < 0.5 };
   const filter = { replies: float() < 0.5, reposts: float() < 0.5 };
   const home: TimelineReaders | undefined =
     viewer === null
       ? undefined
       : {
           kind: 'home',
-          sql: (range) => readModel.homeTimeline(viewer, range, own),
-          memory: (from, range, counts) => from.home(viewer, own, range, counts),
+          sql: (range) => readModel.homeTimeline(viewer, range, variant),
+          memory: (from, range, counts) => from.home(viewer, variant, range, counts),
         };
   return [
     ...(home ? [home] : []),
@@ -142,10 +142,11 @@ it.each(sized([1], { soak: [1, 2, 3] }))('memory and SQL return the same pages a
 
   /** Memory can serve the catch-up for changes only if nothing was removed since the cursor, so that one may come from SQL. */
   const compareCatchUps = async (viewer: UserId, after: Position) => {
-    const found = await pages.fromMemory(({ catchUps }) => catchUps.homeCatchUp(viewer, after, 1_000));
-    expect(comparable(found!)).toEqual(comparable(await readModel.homeCatchUp(viewer, after, 1_000)));
-    const changes = await pages.pages.catchUps.homeChangesCatchUp(viewer, after, 1_000);
-    expect(comparable(changes)).toEqual(comparable(await readModel.homeChangesCatchUp(viewer, after, 1_000)));
+    const filter = { channelReplies: random.float() < 0.5 };
+    const found = await pages.fromMemory(({ catchUps }) => catchUps.homeCatchUp(viewer, after, 1_000, filter));
+    expect(comparable(found!)).toEqual(comparable(await readModel.homeCatchUp(viewer, after, 1_000, filter)));
+    const changes = await pages.pages.catchUps.homeChangesCatchUp(viewer, after, 1_000, filter);
+    expect(comparable(changes)).toEqual(comparable(await readModel.homeChangesCatchUp(viewer, after, 1_000, filter)));
   };
   const compareTimeline = async ({ kind, sql, memory }: TimelineReaders, range: PageRange) => {
     const expected = toConnection(await sql(range), writer.log.id, (row) => postEdge(kind, row));
@@ -209,7 +210,7 @@ describe('a page is never older than the read model', () => {
     const projected = await postgres.project(writer.log);
     await writer.register(0);
     const pages = startPages({ ...writer, log: log(writer.log) }, projected);
-    const newestPage = (from: TimelinePages) => from.home(writer.userId(0), true, newest, false);
+    const newestPage = (from: TimelinePages) => from.home(writer.userId(0), {}, newest, false);
     let posts = 0;
     const post = async (text: string) => {
       await projected.reach(await writer.post(0, (posts += 1), text));
@@ -268,7 +269,7 @@ it('a first post that was indexed during its author’s suspension appears once 
   await writer.append(user, [{ type: 'PostCreated', postId, text: 'the first' }, { type: 'AccountSuspended' }]);
   const textsIn = async (position: Position) => {
     await projected.reach(position);
-    return (await pages.fromMemory((from) => from.home(viewer, true, { take: 'first', count: 5 }, false)))?.edges.map(
+    return (await pages.fromMemory((from) => from.home(viewer, {}, { take: 'first', count: 5 }, false)))?.edges.map(
       ({ node }) => node.text,
     );
   };
@@ -290,7 +291,7 @@ it.each(['the log', 'the tables'])('evicts the oldest posts loaded from %s, and 
   const pages = early ?? startPages(writer, projected, 25_000);
   await pages.loaded();
   const read = (user: number, count: number) => (from: TimelinePages) =>
-    from.home(writer.userId(user), true, { take: 'first', count }, false);
+    from.home(writer.userId(user), {}, { take: 'first', count }, false);
   const first = await pages.fromMemory(read(0, 20));
   expect(first?.edges.map(({ node }) => node.text)).toEqual(Array.from({ length: 20 }, (_, at) => `post ${299 - at}`));
   expect(await pages.fromMemory(read(0, 100))).toBeUndefined();
@@ -310,7 +311,7 @@ it('logs a warning and serves home timelines from PostgreSQL if the follow graph
   const pages = startPages(writer, projected, 1, { ...silentLogger, warn: (fields) => warnings.push(fields) });
   await pages.loaded();
   expect(warnings).toEqual([{ users: 2, follows: 1, neededMb: 1, givenMb: 1 }]);
-  const read = (from: TimelinePages) => from.home(writer.userId(0), true, { take: 'first', count: 5 }, false);
+  const read = (from: TimelinePages) => from.home(writer.userId(0), {}, { take: 'first', count: 5 }, false);
   expect(await pages.fromMemory(read)).toBeUndefined();
   expect((await read(pages.pages)).edges).toHaveLength(1);
 });

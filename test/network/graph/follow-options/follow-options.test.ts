@@ -62,7 +62,7 @@ async function home(): Promise<string[]> {
   const id = userIdOf(reader.handle as Handle, namespace);
   expect((await readHomeTimeline(database, logId, id, range)).rows.map(({ text }) => text)).toEqual(texts);
   const index = await database.transaction({ isolation: 'repeatable read' }, (db) => loadTimelineIndex(db, { id: logId }, 2 ** 26));
-  expect(homePage(index, id, true, range)!.entries.map(({ row }) => row.text)).toEqual(texts);
+  expect(homePage(index, id, {}, range)!.entries.map(({ row }) => row.text)).toEqual(texts);
   return texts;
 }
 

@@ -30,6 +30,8 @@ interface PostRowProps {
   readonly isPinned?: boolean;
   /** The number of collapsed posts directly above this one. */
   readonly folded?: number | undefined;
+  /** Links to this post's page, for the replies that are left out above. */
+  readonly allRepliesAt?: string | undefined;
   /** Adds an excerpt of the parent, which is not directly above this post. */
   readonly showsParentExcerpt?: boolean | undefined;
   /** The source of the excerpt if the parent has not been loaded. */
@@ -46,6 +48,7 @@ export function PostRow({
   showsMuted = false,
   isPinned = false,
   folded = 0,
+  allRepliesAt,
   showsParentExcerpt,
   parent,
   more,
@@ -97,6 +100,12 @@ export function PostRow({
           </a>
         </header>
         {post.channel ? <ChannelLabel channel={post.channel} isPrivate={isPrivate} /> : isPrivate && <FollowersOnlyLabel />}
+        {allRepliesAt && (
+          <p class="post-context">
+            <Icon name="up" />
+            <a href={siteUrl(postPath(cachedPost(allRepliesAt).value ?? post))}>{t('timelines.allReplies')}</a>
+          </p>
+        )}
         {folded > 0 && (
           <p class="post-context">
             <Icon name="up" />

@@ -1,7 +1,7 @@
 import { batch, computed, signal, type ReadonlySignal } from '@preact/signals';
 import { subscribe } from '../../../base/live.ts';
 import { isSmallCommunity, site } from '../../../base/site.ts';
-import { buildRows, type Entry, type Member, type Row } from './rows.ts';
+import { buildRows, createThreadFinder, type Entry, type Member, type Row } from './rows.ts';
 import { cachedView } from '../../navigation/view-cache.ts';
 import { refreshPost, storePost, cachedPost } from '../../model/posts.ts';
 import type { WithVariables, Operation } from '../../../base/operation.ts';
@@ -36,7 +36,7 @@ export type TimelineSource<Variables> = WithVariables<NoInfer<Variables>> & {
 export interface Timeline {
   /** The rows of each loaded page, newest first. */
   readonly pages: ReadonlySignal<readonly (readonly Row[])[]>;
-  /** New posts that are held back so that the page does not shift, newest first. */
+  /** New posts that are held back so that the page does not shift, newest first. The replies in one thread of a channel count once. */
   readonly waiting: ReadonlySignal<readonly Entry[]>;
   readonly state: ReadonlySignal<PagedState>;
   more(pastEnd?: boolean): Promise<void>;
@@ -106,7 +106,7 @@ function createTimeline<Variables extends PageVariables>(source: TimelineSource<
     if (omits?.(edge.node)) return;
     // After a reset, events can overlap with the reloaded page.
     if (pages.peek()[0]?.some(({ cursor }) => cursor === edge.cursor)) return;
-    arrived.value = [storeEntry(edge), ...arrived.peek()];
+    arrived.value = [{ ...storeEntry(edge), repliesTo: isGrouped ? parentInChannel(edge.node) : undefined }, ...arrived.peek()];
   }
 
   function apply(change: HomeChangesSubscription['change']): void {
@@ -155,7 +155,11 @@ function createTimeline<Variables extends PageVariables>(source: TimelineSource<
   const shown = computed(() => new Set(rows.value.flat().map(({ postId }) => postId)));
   const waiting = computed(() => {
     const seen = new Set(shown.value);
-    return arrived.value.filter(({ postId }) => !seen.has(postId) && seen.add(postId) && cachedPost(postId).value !== null);
+    const fresh = arrived.value.filter(({ postId }) => !seen.has(postId) && seen.add(postId) && cachedPost(postId).value !== null);
+    const threadOf = createThreadFinder();
+    if (fresh.some(({ repliesTo }) => repliesTo)) for (const entry of [...pages.value.flat(), ...fresh.toReversed()]) threadOf(entry);
+    const threads = new Set<string>();
+    return fresh.filter((entry) => !(entry.repliesTo && threads.has(threadOf(entry))) && threads.add(threadOf(entry)));
   });
   return { pages: rows, waiting, state, more, refresh, showWaiting, subscribe: subscribeToChanges };
 }
@@ -168,8 +172,10 @@ function storeGroupedEntry({ cursor, repostedBy, node: { id } }: GroupedPage['ed
     storePost(node);
     return { id: node.id, parentId: node.inReplyTo?.id, foldedIds };
   });
-  return { cursor, postId: id, repostedBy, group };
+  return { cursor, postId: id, repostedBy, group, repliesTo: parentInChannel(grouped[own]?.node) };
 }
+
+const parentInChannel = (post: Edge['node'] | undefined) => (post?.channel ? post.inReplyTo?.id : undefined);
 
 function storeEntry({ cursor, repostedBy = null, node }: LiveEdge): Entry {
   storePost(node);

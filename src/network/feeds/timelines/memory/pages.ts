@@ -1,4 +1,5 @@
 import type { UserId } from '../../../../events/ids.ts';
+import type { HomeFilter } from '../home.ts';
 import type { ProfileFilter } from '../queries.ts';
 import type { PageRange } from '../../../../projections/pages.ts';
 import { showsByFollowedTag, showsInHome, showsOnProfile, type TimelineView } from '../rules.ts';
@@ -13,9 +14,13 @@ import { isChannelId } from '../../../model/values/channel.ts';
 // Builds timeline pages from the index, by merging the newest entries of the timeline's owners and filtering them with ../rules.ts.
 // A function returns undefined if the index lacks entries that the page may need. The caller then queries PostgreSQL.
 
-/** `own` includes the viewer's own posts and reposts. */
-export function homePage(index: TimelineIndex, viewer: UserId, own: boolean, range: IndexedRange): IndexedPage | undefined {
-  const view = homeView(index, viewer);
+export function homePage(
+  index: TimelineIndex,
+  viewer: UserId,
+  { own = true, channelReplies }: HomeFilter,
+  range: IndexedRange,
+): IndexedPage | undefined {
+  const view = homeView(index, viewer, channelReplies);
   const shows = (entry: Entry) => hasActiveOwner(index, entry) && showsInHome(view, entry, authorState(index, entry));
   const isWanted = own ? shows : (entry: Entry) => shows(entry) && !(entry.row.channel && entry.row.author.id === viewer);
   const page = mergePage(index.entries, homeOwners(index, viewer, own), isWanted, range);
@@ -79,7 +84,7 @@ export function publicPage(index: TimelineIndex, viewer: UserId | null, range: I
   return mergePage(index.publicEntries, Int32Array.of(publicOwner), shows, range);
 }
 
-function homeView({ relations }: TimelineIndex, viewerId: UserId): TimelineView {
+function homeView({ relations }: TimelineIndex, viewerId: UserId, channelReplies = false): TimelineView {
   const { followees, blocked, blockedBy, muted, blockedDomains } = relations.viewer(viewerId);
   return {
     viewerId,
@@ -88,6 +93,7 @@ function homeView({ relations }: TimelineIndex, viewerId: UserId): TimelineView 
     blockedBy,
     muted,
     blockedDomains,
+    channelReplies,
     hiddenRepostersAndChannels: relations.hiddenRepostersAndChannels.get(viewerId),
     owners: { has: (other) => other === viewerId || followees.has(other) },
   };

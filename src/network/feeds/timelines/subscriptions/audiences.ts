@@ -100,7 +100,7 @@ export class Audiences {
     const key = timelineKey(timeline);
     let audience = this.#byTimeline.get(key);
     if (audience === undefined) {
-      const { viewerId, blocked, blockedBy, muted, followees, managedChannels, replyPolicy } = view;
+      const { viewerId, blocked, blockedBy, muted, followees, managedChannels, replyPolicy, channelReplies } = view;
       const owners = new Set<UserId>();
       const sets = {
         blocked: new Set(blocked),
@@ -113,7 +113,7 @@ export class Audiences {
       };
       audience = {
         timeline,
-        view: { viewerId, owners, managedChannels, ...sets, ...(replyPolicy && { replyPolicy }) },
+        view: { viewerId, owners, managedChannels, channelReplies, ...sets, ...(replyPolicy && { replyPolicy }) },
         streams: new Map(),
       };
       this.#byTimeline.set(key, audience);

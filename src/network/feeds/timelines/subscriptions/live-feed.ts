@@ -21,6 +21,7 @@ import { postChangeEventTypes } from '../../../content/edits/events.ts';
 import { PostWatchers } from '../../../content/edits/watchers.ts';
 import type { LiveUpdates, Watchers } from '../../../model/live/watchers.ts';
 import { ItemLoader, type NotifiedViewer } from './item-loader.ts';
+import type { HomeFilter } from '../home.ts';
 import type { PublicFilter } from '../scope.ts';
 import { isChannelId } from '../../../model/values/channel.ts';
 
@@ -85,13 +86,18 @@ export class LiveFeed implements LiveUpdates {
   // A subscription starts after `since`, or now if that is undefined. Pass `counts` as false if stale counts are acceptable.
 
   /** Posts of the viewer and of users whom the viewer follows. */
-  homeTimeline(viewerId: UserId, since: Position | undefined, counts = true): PostStream {
-    return this.#subscribe('homeTimeline', { kind: 'home', viewerId }, since, counts);
+  homeTimeline(viewerId: UserId, since: Position | undefined, counts = true, { channelReplies }: HomeFilter = {}): PostStream {
+    return this.#subscribe('homeTimeline', { kind: 'home', viewerId, channelReplies }, since, counts);
   }
 
   /** Also delivers removals and resets. */
-  homeTimelineChanges(viewerId: UserId, since: Position | undefined, counts = true): LiveStream<FeedItem> {
-    return this.#subscribe('homeTimelineChanges', { kind: 'changes', viewerId }, since, counts);
+  homeTimelineChanges(
+    viewerId: UserId,
+    since: Position | undefined,
+    counts = true,
+    { channelReplies }: HomeFilter = {},
+  ): LiveStream<FeedItem> {
+    return this.#subscribe('homeTimelineChanges', { kind: 'changes', viewerId, channelReplies }, since, counts);
   }
 
   listTimeline(viewerId: UserId, listId: ListId, since: Position | undefined, counts = true): PostStream {

@@ -4,7 +4,7 @@ import { positionParameter, unpackPosition, positionOrNull, type Position } from
 import { plainArray, type Queryable } from '../../../../projections/postgres/database.ts';
 import { hiddenFrom, isMutedOrBlocked } from '../../../visibility/accounts-sql.ts';
 import { selectTaggedEntries } from '../../../content/posts/tagged-sql.ts';
-import { homeEntries, homeCtes } from '../home.ts';
+import { homeEntries, homeCtes, type HomeFilter } from '../home.ts';
 import { entryRows, type EntryColumns } from '../../../model/rows/entry-row.ts';
 import { live } from '../../../model/sql/live-schema.ts';
 import { isListedFor } from '../../../visibility/sql.ts';
@@ -67,16 +67,16 @@ interface CatchUpQuery {
 
 export const afterCursor = 'place > $2 order by place limit $3';
 
-const home: CatchUpQuery = {
-  name: 'home-hand-over',
+const home = ({ channelReplies }: HomeFilter): CatchUpQuery => ({
+  name: `home-hand-over${channelReplies ? ' replies' : ''}`,
   with: homeCtes('$1'),
-  entries: `select * from (${homeEntries('$1', afterCursor)}) entries order by place limit $3`,
-};
+  entries: `select * from (${homeEntries('$1', afterCursor, { channelReplies })}) entries order by place limit $3`,
+});
 
 /** Adds removals and the reset flag. Any deleted post may have had a followed hashtag, so deletions reset viewers who follow one. */
-const homeChanges: CatchUpQuery = {
-  ...home,
-  name: 'home-changes-hand-over',
+const homeChanges = (filter: HomeFilter): CatchUpQuery => ({
+  ...home(filter),
+  name: `home-changes-hand-over${filter.channelReplies ? ' replies' : ''}`,
   more: `,
     (select string_agg(concat_ws(' ', post_id, owner_id, place, ended, is_secret), ',') from (
       select entries.* from known cross join lateral (
@@ -97,7 +97,7 @@ const homeChanges: CatchUpQuery = {
       union all select from ${live}.last_restorations
         where place > $2 and (channel_id = '${outsideChannels}' or channel_id in (select id from known))
     ) as reset`,
-};
+});
 
 /** `$4` is the profile's owner. */
 const userTimeline: CatchUpQuery = {
@@ -133,8 +133,9 @@ export async function readHomeCatchUp(
   viewer: UserId,
   after: Position | undefined,
   limit: number,
+  filter: HomeFilter = {},
 ): Promise<CatchUp> {
-  return (await readCatchUp(db, logId, home, [viewer, placeOrNull(after), limit + 1])).catchUp;
+  return (await readCatchUp(db, logId, home(filter), [viewer, placeOrNull(after), limit + 1])).catchUp;
 }
 
 export async function readHomeChangesCatchUp(
@@ -143,8 +144,13 @@ export async function readHomeChangesCatchUp(
   viewer: UserId,
   after: Position,
   limit: number,
+  filter: HomeFilter = {},
 ): Promise<ChangesCatchUp> {
-  const { catchUp, more } = await readCatchUp<ChangesColumns>(db, logId, homeChanges, [viewer, positionParameter(after), limit + 1]);
+  const { catchUp, more } = await readCatchUp<ChangesColumns>(db, logId, homeChanges(filter), [
+    viewer,
+    positionParameter(after),
+    limit + 1,
+  ]);
   const gone = (more?.gone?.split(',') ?? []).map((text): RemovedEntry => {
     const [post_id, owner_id, place, ended, isSecret] = text.split(' ') as [PostId, UserId, string, string, 't' | 'f'];
     return toRemovedEntry(logId, { post_id, owner_id, place, ended, is_secret: isSecret === 't' });

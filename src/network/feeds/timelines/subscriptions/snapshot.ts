@@ -37,6 +37,7 @@ export async function readSnapshot(
       ...(found.hiddenRepostersAndChannels && { hiddenRepostersAndChannels: new Set(found.hiddenRepostersAndChannels) }),
       ...(found.blockedDomains && { blockedDomains: new Set(found.blockedDomains) }),
       ...(found.managedChannels && { managedChannels: new Set(found.managedChannels) }),
+      ...('channelReplies' in timeline && { channelReplies: timeline.channelReplies }),
       ...(found.tags && { tags: new Set(found.tags) }),
     };
     return { position, view, missed: sortByPosition([...posts, ...otherItems]) };
@@ -48,11 +49,11 @@ export async function readSnapshot(
   };
   switch (timeline.kind) {
     case 'home': {
-      const found = await readModel.homeCatchUp(timeline.viewerId, after, limit);
+      const found = await readModel.homeCatchUp(timeline.viewerId, after, limit, timeline);
       return toSnapshot(found, [timeline.viewerId, ...found.followees]);
     }
     case 'changes': {
-      const found = await readModel.homeChangesCatchUp(timeline.viewerId, after, limit);
+      const found = await readModel.homeChangesCatchUp(timeline.viewerId, after, limit, timeline);
       return toChanges(found, [timeline.viewerId, ...found.followees]);
     }
     case 'list': {

@@ -13,7 +13,7 @@ import type { Entry } from '../entry.ts';
 /** The timeline that a subscription watches. `viewerId` is null for an anonymous viewer. */
 export type Timeline =
   /** `changes` also receives removals and resets. */
-  | { readonly kind: 'home' | 'changes'; readonly viewerId: UserId }
+  | { readonly kind: 'home' | 'changes'; readonly viewerId: UserId; readonly channelReplies?: boolean | undefined }
   | { readonly kind: 'list'; readonly listId: ListId; readonly viewerId: UserId }
   /** The profile of one user, or the page of a channel, as a viewer sees it. */
   | { readonly kind: 'user'; readonly ownerId: UserId; readonly viewerId: UserId | null }
@@ -85,6 +85,8 @@ export function timelineKey(timeline: Timeline): string {
         ? `${timeline.scope} ${timeline.tag ?? ''}${timeline.includesChannels ? ' channels' : ''}`
         : kind === 'list'
           ? timeline.listId
-          : null;
+          : 'channelReplies' in timeline && timeline.channelReplies
+            ? 'replies'
+            : null;
   return `${kind}/${subject ?? ''}/${viewerId ?? ''}`;
 }

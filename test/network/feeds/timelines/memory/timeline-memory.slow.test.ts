@@ -56,7 +56,7 @@ test('with 100 MB per 100,000 users, over 99% of first pages come from memory ev
     post(draw(4), commit);
     index.shrinkTo(bytesMax);
   }
-  const pages = Array.from({ length: 3_000 }, () => homePage(index, idOf(draw(1)), true, { count: 20 }));
+  const pages = Array.from({ length: 3_000 }, () => homePage(index, idOf(draw(1)), {}, { count: 20 }));
   expect(index.entries.count).toBeLessThan(0.8 * posts);
   expect(pages.filter(Boolean).length / pages.length).toBeGreaterThan(0.99);
 });
@@ -113,7 +113,7 @@ test('a gateway can hold more users than fit in one Map or Set', () => {
   const users = Array.from({ length: 50 }, (_, user) => user + 1);
   const { index, apply, largest } = watchCollections(() => populate(users));
   expect(largest).toBe(10);
-  expect(homePage(index, idOf(49), true, { count: 5 })?.entries.map(({ postId }) => postId)).toEqual([50, 49].map(postIdOf));
+  expect(homePage(index, idOf(49), {}, { count: 5 })?.entries.map(({ postId }) => postId)).toEqual([50, 49].map(postIdOf));
   expect(users.every((user) => index.relations.isInactive(idOf(100 + user)))).toBe(true);
   apply(1, { type: 'UserUnblocked', blockedId: idOf(0) });
   apply(50, { type: 'UserBlocked', blockedId: idOf(0) });
@@ -172,7 +172,7 @@ test.each(['AccountSuspended', 'AccountDeleted'] as const)(
     for (let commit = 2; commit < entriesPerOwnerMax + 10; commit += 1) post(famous, commit);
     apply(famous, { type });
     const isInactive = vi.spyOn(index.relations, 'isInactive');
-    expect(homePage(index, idOf(reader), true, { count: 20 })?.entries.map(({ postId }) => postId)).toEqual([postIdOf(1)]);
+    expect(homePage(index, idOf(reader), {}, { count: 20 })?.entries.map(({ postId }) => postId)).toEqual([postIdOf(1)]);
     expect(isInactive.mock.calls.length).toBeLessThan(10);
   },
 );
