@@ -240,9 +240,10 @@ async function runChannel({ node }: WholeSystem, handle: (typeof handles)[number
     externalId: secret,
     managerId: me,
   });
-  await execute('UpdateChannel', { by: me, profile: { name: secret, bio: secret }, access: 'INVITATION' });
+  await execute('UpdateChannel', { by: me, profile: { name: secret, bio: secret }, access: 'INVITATION', notifyDefault: 'ON' });
   for (const member of [me, other]) await execute('FollowUser', { followeeId: id }, member);
   await execute('UseChannelInvitation', { userId: me });
+  await execute('SetFollowOptions', { followeeId: id, notify: false }, me);
   await execute('SetChannelRole', { by: me, userId: other, role: 'MANAGER', absent: [], isWaiting: true, notifies: true });
   await execute('CreatePost', { postId, text: secret, channel: { id }, details: { topics: [`book:${secret}`] } }, me);
   await execute('PinChannelPost', { by: me, postId, pinned: true, deleted: [] });

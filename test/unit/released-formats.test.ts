@@ -29,6 +29,8 @@ const newFields: Readonly<Record<string, Command>> = {
   'DeleteChannel.ineligible': { type: 'DeleteChannel', ineligible: [] } as unknown as Command,
   'DeleteChannel.ineligible[]': { type: 'DeleteChannel', ineligible: [] } as unknown as Command,
   'UpdateChannel.changed': { type: 'UpdateChannel', changed: [] } as unknown as Command,
+  'UpdateChannel.notifyDefault': { type: 'UpdateChannel', notifyDefault: 'ON' } as unknown as Command,
+  'CreateChannel.notifyDefault': { type: 'CreateChannel', notifyDefault: 'ON' } as unknown as Command,
   'UpdateChannel.changed[]': { type: 'UpdateChannel', changed: [] } as unknown as Command,
   'PinChannelPost.logged': { type: 'PinChannelPost', logged: true } as unknown as Command,
   'DecideChannel.measures[]': { type: 'DecideChannel', measures: ['TRANSFER_OWNERSHIP'] } as unknown as Command,

@@ -249,6 +249,14 @@ export const channelLogTexts = {
     ja: '投稿できる人を変更',
     ar: 'غُيّرت قاعدة النشر',
   },
+  'channelLog.notifyDefault': {
+    en: 'Default for notifications changed',
+    de: 'Standard für Benachrichtigungen geändert',
+    es: 'Ajuste predeterminado de notificaciones cambiado',
+    fr: 'Réglage par défaut des notifications modifié',
+    ja: '通知のデフォルトを変更',
+    ar: 'غُيّر الإعداد الافتراضي للإشعارات',
+  },
   'channelLog.undone': {
     en: 'Undone',
     de: 'Rückgängig gemacht',

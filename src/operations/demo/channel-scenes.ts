@@ -1,3 +1,4 @@
+import { suitsNotifications } from '../../network/content/notify-defaults/service.ts';
 import type { ChannelRules, PostChannel } from '../../network/model/values/channel.ts';
 import { handles, type Person } from './people.ts';
 import type { Town } from './town.ts';
@@ -24,7 +25,8 @@ async function openChannel(town: Town, key: string, { name, bio, owner, members,
   const ask = (person: Person) => send(person, { type: 'FollowUser', followeeId: id });
   const setRole = (person: Person, role: 'INVITED' | 'MEMBER' | 'MANAGER', more: { isWaiting?: true; notifies?: true } = {}) =>
     sendTo(id, { type: 'SetChannelRole', by: idOf(owner), userId: idOf(person), role, absent: [], ...more });
-  await sendTo(id, { type: 'CreateChannel', profile: { name, bio }, access, posting, managerId: idOf(owner) });
+  const notifyDefault = suitsNotifications({ access, posting }) ? 'ON' : 'OFF';
+  await sendTo(id, { type: 'CreateChannel', profile: { name, bio }, access, posting, notifyDefault, managerId: idOf(owner) });
   await Promise.all([owner, ...members].map(ask));
   await sendTo(id, { type: 'UseChannelInvitation', userId: idOf(owner) });
   if (access !== 'OPEN') for (const member of members) await setRole(member, 'MEMBER', { isWaiting: true });

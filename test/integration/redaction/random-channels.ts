@@ -32,7 +32,7 @@ export const channelGenerators: Partial<Record<Command['type'], (turn: Turn) => 
   }),
   MigrateChannel: ({ state, marker }) => ({ version: state.profileVersion, profile: { name: marker() } }),
   MigrateRole: ({ otherId, pick }) => ({ userId: otherId, role: pick(['NONE', 'MANAGER', 'BANNED']) }),
-  UpdateChannel: (turn) => ({ profile: profile(turn), posting: turn.pick(channelPostings) }),
+  UpdateChannel: (turn) => ({ profile: profile(turn), posting: turn.pick(channelPostings), notifyDefault: turn.pick(['ON', 'OFF']) }),
   SetChannelRole: (turn) => ({
     userId: applicant(turn),
     role: turn.pick(['NONE', 'INVITED', 'MEMBER', 'MANAGER', 'BANNED']),
@@ -57,6 +57,7 @@ export const channelGenerators: Partial<Record<Command['type'], (turn: Turn) => 
   AdmitGuest: ({ own, otherId }) => ({ userId: otherId, inviterId: own('ChannelManagerAdded')?.userId ?? otherId }),
   UseChannelInvitation: ({ own, otherId }) => ({ ...own('ChannelInvitationSent'), senderId: otherId }),
   LeaveChannel: (turn) => ({ userId: applicant(turn), absent: [], byOperator: true, declines: true, senderId: turn.otherId }),
+  InitializeNotifyDefault: () => ({ setting: 'NEW_MEMBERS', byOperator: true }),
   KeepChannelRole: ({ otherId }) => ({ userId: otherId, role: 'NONE' }),
   WithdrawChannelRequest: (turn) => ({ userId: applicant(turn), byOperator: true }),
   PinChannelPost: ({ all, pick, state, oneIn }) => ({

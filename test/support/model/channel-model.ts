@@ -10,6 +10,8 @@ export function applyToChannels(channels: ReadonlyMap<UserId, ModelChannel>, own
     const counts = channels.get(event.followeeId)?.requestCounts;
     counts?.set(owner, (counts.get(owner) ?? 0) + 1);
   }
+  if (event.type === 'FollowOptionChosen' && event.option === 'notify')
+    channels.get(event.followeeId)?.optOuts[event.on ? 'delete' : 'add'](owner);
   if (event.type === 'PostRestored' || event.type === 'PostRemoved')
     for (const each of channels.values()) each.notices = each.notices.filter(({ removedId }) => removedId !== event.postId);
   if ((event.type === 'ChannelPostRemoved' || event.type === 'PostRemoved') && event.channelId)
@@ -19,6 +21,7 @@ export function applyToChannels(channels: ReadonlyMap<UserId, ModelChannel>, own
   const channel = channels.get(owner);
   if (channel === undefined) return;
   if (event.type === 'ChannelRulesChanged') Object.assign(channel, { access: event.access, posting: event.posting });
+  if (event.type === 'ChannelNotifyDefaultSet') channel.notifyDefault = { setting: event.setting, place };
   if (event.type === 'ChannelManagerAdded') channel.managers.add(event.userId);
   if (event.type === 'ChannelManagerRemoved') {
     channel.managers.delete(event.userId);
@@ -54,6 +57,13 @@ function noticesAfter({ id, notices }: ModelChannel, event: UserEvent, place: st
     return [...without(matches(/REQUEST_/, event.userId)), { recipient: event.userId, kind, actor: event.userId, place }];
   }
   return notices;
+}
+
+/** The place from which the channel's default notifies a member, if it does. */
+export function notifiedByDefaultSince({ notifyDefault, optOuts }: ModelChannel, member: UserId, joinedAt: string): string | undefined {
+  if (notifyDefault === undefined || notifyDefault.setting === 'OFF' || optOuts.has(member)) return undefined;
+  if (BigInt(joinedAt) > BigInt(notifyDefault.place)) return joinedAt;
+  return notifyDefault.setting === 'ON' ? notifyDefault.place : undefined;
 }
 
 /** The user's notifications about active channels, before blocks and mutes. */

@@ -4,7 +4,7 @@ import { limits } from '../../../src/config/limits.ts';
 import { readNotifications } from '../../../src/network/feeds/notifications/queries.ts';
 import type { CompareContext } from './compare-rows.ts';
 import type { NetworkModel } from './network-model.ts';
-import { channelNotificationsOf } from './channel-model.ts';
+import { channelNotificationsOf, notifiedByDefaultSince } from './channel-model.ts';
 import { canReadChannel } from './model-rows.ts';
 import { showsUsers } from './compare-timelines.ts';
 import type { MarksModel, ModelNotification } from './marks-model.ts';
@@ -54,12 +54,13 @@ function newest(all: readonly ModelNotification[]): readonly ModelNotification[]
   return all.toSorted((a, b) => (BigInt(a.place) < BigInt(b.place) ? 1 : -1)).slice(0, limits.pageSizeMax);
 }
 
-/** The threads that were started in a channel since the member chose `notify`. One that mentions the member counts only as a mention. */
+/** The threads that were started in a channel since `notify` has been on for the member. One that mentions the member counts only as a mention. */
 function newThreadsFor({ users, channels }: NetworkModel, recipient: UserId): ModelNotification[] {
   const member = users.get(recipient)!;
   const isActive = (id: UserId) => users.get(id)!.standing === 'active';
-  return [...member.followees].flatMap(([id, { acceptedAt = '0' }]) => {
-    const chosenAt = member.followOptions.get(id)?.notify;
+  return [...member.followees].flatMap(([id, { place: followedAt, acceptedAt = followedAt }]) => {
+    const channel = channels.get(id);
+    const chosenAt = member.followOptions.get(id)?.notify ?? (channel && notifiedByDefaultSince(channel, recipient, acceptedAt));
     if (chosenAt === undefined) return [];
     return [...(channels.get(id)?.posts.values() ?? [])]
       .filter(({ place, inReplyTo }) => inReplyTo === null && [chosenAt, acceptedAt].every((since) => BigInt(place) > BigInt(since)))

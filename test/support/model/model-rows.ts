@@ -42,6 +42,9 @@ export interface ModelChannel extends ModelUser {
   notices: ModelNotice[];
   /** How often each user has asked to join since they were last accepted. */
   readonly requestCounts: Map<UserId, number>;
+  notifyDefault?: { readonly setting: string; readonly place: string };
+  /** The users whose last choice was not to be notified. */
+  readonly optOuts: Set<UserId>;
 }
 
 export interface ModelNotice {

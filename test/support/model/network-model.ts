@@ -165,7 +165,16 @@ function register(state: State, id: UserId, { handle, name, passwordHash }: Even
 function createChannel(state: State, id: UserId, { access, posting }: EventOf<'ChannelCreated'>, when: When): string | undefined {
   if (state.accounts.has(id)) return 'reuses the id of another account';
   const account = newAccount(state, id, '' as Handle, { name: '', bio: '', password_hash: '' }, when);
-  const channel = { ...account, access, posting, managers: new Set<UserId>(), invited: new Map(), notices: [], requestCounts: new Map() };
+  const channel = {
+    ...account,
+    access,
+    posting,
+    managers: new Set<UserId>(),
+    invited: new Map(),
+    notices: [],
+    requestCounts: new Map(),
+    optOuts: new Set<UserId>(),
+  };
   state.channels.set(id, channel);
   state.accounts.set(id, channel);
   return undefined;

@@ -633,6 +633,10 @@ const version1: Record<
     userId: otherId,
     byStaff: true,
   }),
+  ChannelNotifyDefaultSet: written('["ChannelNotifyDefaultSet",1,"NEW_MEMBERS"]', {
+    type: 'ChannelNotifyDefaultSet',
+    setting: 'NEW_MEMBERS',
+  }),
   ChannelActionLogged: written(`["ChannelActionLogged",1,"PIN","a","OFF","ON","${otherId}"]`, {
     type: 'ChannelActionLogged',
     kind: 'PIN',
@@ -1133,6 +1137,7 @@ describe('the codec', () => {
       InviterRecorded: [],
       ChannelAdmissionRequested: [],
       ChannelOwnerChanged: [],
+      ChannelNotifyDefaultSet: [],
       ChannelActionLogged: [],
       ChannelActionReverted: [],
       ChannelRevertRequested: [],

@@ -4,7 +4,18 @@ import { field, type ValuesOf } from '../../../events/fields.ts';
 export const channelLogGeneration = 8;
 
 /** What a manager can change, in the order of a revert. Intruders leave before posts return, and posts return before they are pinned. */
-export const subjectKinds = ['ACCESS', 'POSTING', 'NAME', 'DESCRIPTION', 'PICTURE', 'ROLE', 'POST', 'PIN', 'LOCK'] as const;
+export const subjectKinds = [
+  'ACCESS',
+  'POSTING',
+  'NOTIFY_DEFAULT',
+  'NAME',
+  'DESCRIPTION',
+  'PICTURE',
+  'ROLE',
+  'POST',
+  'PIN',
+  'LOCK',
+] as const;
 export type SubjectKind = (typeof subjectKinds)[number];
 
 /** `targetId` is the id of the user or post, and otherwise of the channel. */

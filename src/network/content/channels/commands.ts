@@ -11,6 +11,7 @@ import { parsePostId } from '../../model/values/post-id.ts';
 import type { PinsState } from '../pins/commands.ts';
 import type { PostsState } from '../posts/commands.ts';
 import { logAction, profileKinds, profileParts, switched } from '../channel-log/subjects.ts';
+import { notifyDefaultField } from '../notify-defaults/events.ts';
 import { ineligibleField, lacksOwnership, type OwnershipState } from './ownership/commands.ts';
 
 const profile = {
@@ -24,12 +25,14 @@ const [access, posting] = [field.oneOf(channelAccesses), field.oneOf(channelPost
 const createChannel = defineCommand('CreateChannel', {
   rateLimit: 'profile',
   format: 8,
+  requiredFormat: ({ notifyDefault }) => notifyDefault && 10,
   fields: {
     profile: field.record(profile),
     access,
     posting,
     externalId: field.id(parseExternalId).optional(),
     managerId: field.userId.optional(),
+    notifyDefault: notifyDefaultField.optional(),
   },
   fingerprint: (command) => [command.profile.name, command.access],
   decide(command, { registered }: ChannelState) {
@@ -39,27 +42,38 @@ const createChannel = defineCommand('CreateChannel', {
     if (externalId !== undefined) events.push({ type: 'ExternalIdLinked', externalId });
     events.push({ type: 'ProfileChanged', ...command.profile });
     if (command.access !== 'OPEN') events.push({ type: 'AccountLocked' });
+    if (command.notifyDefault) events.push({ type: 'ChannelNotifyDefaultSet', setting: command.notifyDefault });
     // The creator joins through their own actor. If that step is lost, they find the invitation.
     if (userId !== undefined) events.push({ type: 'ChannelManagerAdded', userId }, { type: 'ChannelInvitationSent', userId });
     return accept(...events);
   },
 });
 
-export const updateFields = { profile: field.record(profile), access: access.optional(), posting: posting.optional() };
+export const updateFields = {
+  profile: field.record(profile),
+  access: access.optional(),
+  posting: posting.optional(),
+  notifyDefault: notifyDefaultField.optional(),
+};
 
 export const updateChannel = defineCommand('UpdateChannel', {
   rateLimit: 'profile',
   format: 8,
-  requiredFormat: ({ changed }) => changed && 10,
+  requiredFormat: ({ changed, notifyDefault }) => (changed ?? notifyDefault) && 10,
   fields: {
     by: byField,
     ...updateFields,
     /** The parts of `profile` that differ from the present ones, since a form sends them all. Without it, nothing enters the channel's log. */
     changed: field.oneOf(profileKinds).list().optional(),
   },
-  fingerprint: (command) => [command.profile, command.access ?? null, command.posting ?? null],
+  fingerprint: (command) => [
+    command.profile,
+    command.access ?? null,
+    command.posting ?? null,
+    ...(command.notifyDefault ? [command.notifyDefault] : []),
+  ],
   decide(command, state: ChannelState & ActorState) {
-    const { by, changed } = command;
+    const { by, changed, notifyDefault } = command;
     const before = state.channel!;
     const after = { access: command.access ?? before.access, posting: command.posting ?? before.posting };
     // Authors chose their words for one of these audiences, and readers may have copied what was open.
@@ -71,7 +85,12 @@ export const updateChannel = defineCommand('UpdateChannel', {
       { kind: 'POSTING' as const, before: before.posting, after: after.posting },
     ].filter((rule) => rule.before !== rule.after);
     if (rules.length > 0) events.push({ type: 'ChannelRulesChanged', ...after });
-    const actions = changed ? [...changed.map((kind) => ({ kind })), ...rules] : [];
+    if (notifyDefault && notifyDefault !== state.notifyDefault) events.push({ type: 'ChannelNotifyDefaultSet', setting: notifyDefault });
+    const formerDefault = state.notifyDefault ?? 'OFF';
+    const notifications = { kind: 'NOTIFY_DEFAULT' as const, before: formerDefault, after: notifyDefault ?? formerDefault };
+    const actions = changed
+      ? [...changed.map((kind) => ({ kind })), ...rules, ...(notifications.after === formerDefault ? [] : [notifications])]
+      : [];
     return accept(...events, ...actions.map((action) => logAction(by, { ...action, targetId: state.userId })));
   },
 });

@@ -86,6 +86,7 @@ export const resolvers = {
       channel.status === 'SUSPENDED' && (await isStaff(context)) ? (await getMembership(context, channel)).moderatedBy : null,
     memberCount: (channel, _, context) => countMembers(context, channel),
     hasManager: async (channel, _, context) => (await getMembership(context, channel)).hasManager,
+    notifyDefault: async (channel, _, context) => (await getMembership(context, channel)).notifyDefault,
     requestCount: async (channel, _, context) => (await getMembership(context, channel)).requestCount,
     viewerRole: (channel, _, context) => getRoleInChannel(context, channel),
     owner: (channel, _, context) => getOwner(context, channel),

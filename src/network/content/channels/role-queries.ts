@@ -7,6 +7,7 @@ import { type Queryable, plainArray } from '../../../projections/postgres/databa
 import type { UserId } from '../../../events/ids.ts';
 import { followOptionColumns } from '../../graph/follow-options/queries.ts';
 import { hasRequested } from '../../graph/follow-requests/queries.ts';
+import type { NotifyDefault } from '../notify-defaults/events.ts';
 import { isShownInvitation, isValidInvitation } from '../../visibility/invitations-sql.ts';
 
 export type ChannelRole = 'NONE' | 'INVITED' | 'REQUESTED' | 'MEMBER' | 'MANAGER' | 'BANNED';
@@ -24,6 +25,7 @@ export interface Membership extends FollowOptions {
   readonly ownerId: UserId | null;
   readonly memberCount: number;
   readonly hasManager: boolean;
+  readonly notifyDefault: NotifyDefault;
   /** Only a manager may see it. */
   readonly requestCount: number;
   /** Only staff may see it. */
@@ -62,7 +64,7 @@ export async function findMemberships(db: Queryable, user: UserId | null, ids: r
   const found = await db.query<Membership & { id: UserId }>({
     name: 'channel-memberships',
     text: `select id, member_count::float8 as "memberCount", ${followOptionColumns('$2::uuid', 'channels.id')},
-        ${roleSql('$2')} as role,
+        ${roleSql('$2')} as role, coalesce((select setting from ${live}.notify_defaults where channel_id = channels.id), 'OFF') as "notifyDefault",
         invitation.is_valid is true as "isInvited", invitation.is_valid is false as "hasLapsedInvitation",
         case when invitation.is_valid then invitation.invited_by end as "invitedBy", ${ownerId} as "ownerId",
         exists (select from ${live}.channel_managers manager where channel_id = channels.id and ${canAct} is true offset 0) as "hasManager",

@@ -4,12 +4,15 @@ import { IdSet } from '../../../actors/id-set.ts';
 import type { EventHandlers } from '../../../actors/decider.ts';
 import { field } from '../../../events/fields.ts';
 import type { UserId } from '../../../events/ids.ts';
+import type { NotifyDefault } from '../notify-defaults/events.ts';
 import type { OperatorFlag } from '../../model/values/operator-flag.ts';
 
 /** The state of a channel's actor. Members are not part of it, so a channel of any size costs the same. */
 export interface ChannelState extends AccountState {
   /** Null in the actor of a user. */
   channel: ChannelRules | null;
+  /** Null until one is recorded, and off until then. */
+  notifyDefault: NotifyDefault | null;
   managers: IdSet | undefined;
   invited: IdSet | undefined;
   /** Those of `invited` who become managers when they join. */
@@ -20,6 +23,7 @@ export interface ChannelState extends AccountState {
 
 export const initialChannelState = {
   channel: null,
+  notifyDefault: null,
   managers: undefined,
   invited: undefined,
   invitedManagers: undefined,
@@ -32,6 +36,7 @@ export const channelHandlers: EventHandlers<ChannelState> = {
     state.channel = { access, posting };
   },
   ChannelRulesChanged: (state, { access, posting }) => (state.channel = { access, posting }),
+  ChannelNotifyDefaultSet: (state, { setting }) => (state.notifyDefault = setting),
   ChannelManagerAdded: (state, { userId }) => (state.managers ??= new IdSet()).add(userId),
   ChannelManagerRemoved: (state, { userId }) => state.managers?.delete(userId),
   ChannelInvitationSent(state, { userId, admitsAs }) {

@@ -1,5 +1,6 @@
 import { defineEvent, type DomainEvent, type EventOf } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
+import { isChannelId } from '../../model/values/channel.ts';
 
 /** Both are off for a new follow. */
 export const followOptionNames = ['notify', 'hideReposts'] as const;
@@ -19,6 +20,9 @@ export const followOptionEvents = {
 
 export type FollowOptionChosen = EventOf<typeof followOptionEvents, 'FollowOptionChosen'>;
 
+/** In a channel, a new membership or a new default can do so too. */
 export function turnsOnNotifications(event: DomainEvent): boolean {
+  if (event.type === 'UserFollowed') return isChannelId(event.followeeId);
+  if (event.type === 'FollowerAccepted' || event.type === 'ChannelNotifyDefaultSet') return true;
   return event.type === 'FollowOptionChosen' && event.option === 'notify' && event.on;
 }

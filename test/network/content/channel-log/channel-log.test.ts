@@ -23,7 +23,7 @@ async function actOn(post: { id: string }, user: Member, mutation: string, input
 
 /** `ann` is a second manager. */
 async function openManagedClub(access: Parameters<typeof openClub>[0] = 'APPROVAL') {
-  const club = await openClub(access, 'description: "Minutes"');
+  const club = await openClub(access, 'description: "Minutes" notifyDefault: OFF');
   const { id, manager, ann, setRole, act, read } = club;
   await setRole(ann, 'MANAGER');
   return {

@@ -76,6 +76,7 @@ test.each([
       'EndSessions',
       'ExpirePost',
       'FailScheduledPost',
+      'InitializeNotifyDefault',
       'KeepChannelRole',
       'LinkDeletedReply',
       'LinkExternalId',

@@ -32,6 +32,7 @@ const headlines = {
   PICTURE_CHANGED: 'channelLog.image',
   ACCESS_CHANGED: 'channelLog.access',
   POSTING_CHANGED: 'channelLog.posting',
+  NOTIFY_DEFAULT_CHANGED: 'channelLog.notifyDefault',
   CHANNEL_MODERATED: 'moderation.title',
   ACTIONS_REVERTED: 'channelLog.reverted',
 } as const;

@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useState } from 'preact/hooks';
+import { useEffect, useId, useMemo, useState } from 'preact/hooks';
 import { t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { Form, type FormValues } from '../../../ui/form.tsx';
@@ -11,6 +11,7 @@ import {
   updateChannelMutation,
   type Channel,
   type ChannelAccess,
+  type ChannelNotifyDefault,
   type ChannelPosting,
   type CreateChannelInput,
 } from './operations.generated.ts';
@@ -64,11 +65,18 @@ function Editor({ channel, submit, onSave }: EditorProps) {
   useEffect(() => () => closing.abort(), []);
   const preview = useObjectUrl(file ?? undefined);
   const source = file === undefined ? channel?.picture?.previewUrl : file ? preview : undefined;
-  const save = async ({ name = '', description = '', access = 'OPEN', posting }: FormValues) => {
+  const save = async ({ name = '', description = '', access = 'OPEN', posting, notifyDefault }: FormValues) => {
     const picture =
       file &&
       (await sendImage(file, { purpose: 'avatar', onProgress: setProgress, signal: closing.signal }).finally(() => setProgress(undefined)));
-    await onSave({ name, description, picture, access: access as ChannelAccess, posting: (posting ?? 'MEMBERS') as ChannelPosting });
+    await onSave({
+      name,
+      description,
+      picture,
+      access: access as ChannelAccess,
+      posting: (posting ?? 'MEMBERS') as ChannelPosting,
+      notifyDefault: notifyDefault as ChannelNotifyDefault,
+    });
   };
   return (
     <Form submit={submit} onSubmit={save}>
@@ -91,25 +99,77 @@ function Editor({ channel, submit, onSave }: EditorProps) {
         <span>{t('channels.description')}</span>
         <textarea class="input" name="description" dir="auto" rows={4} defaultValue={channel?.description} />
       </label>
-      {channel?.access !== 'OPEN' && <AccessField current={channel?.access} />}
-      <label class="check">
-        <input type="checkbox" name="posting" value="MANAGERS" defaultChecked={channel?.posting === 'MANAGERS'} />
-        {t('channels.managersPost')}
-      </label>
+      <RuleFields channel={channel} />
       {progress !== undefined && <progress class="progress" aria-label={t('profile.uploading')} value={progress} />}
     </Form>
   );
 }
 
+const notifyNames: Readonly<Record<ChannelNotifyDefault, string>> = {
+  ON: t('channels.notifyDefaultOn'),
+  NEW_MEMBERS: t('channels.notifyDefaultNew'),
+  OFF: t('channels.notifyDefaultOff'),
+};
+
+/** Until the manager chooses the default for notifications, it follows the rules that they change. */
+function RuleFields({ channel }: { readonly channel: Channel | undefined }) {
+  const [isPrivate, setPrivate] = useState(channel !== undefined && channel.access !== 'OPEN');
+  const [managersPost, setManagersPost] = useState(channel?.posting === 'MANAGERS');
+  const [chosen, setChosen] = useState<string>();
+  const id = useId();
+  const keepsDefault = channel && (isPrivate || managersPost === (channel.posting === 'MANAGERS'));
+  const suggested = keepsDefault ? channel.notifyDefault : isPrivate || managersPost ? 'ON' : 'OFF';
+  // Only an upgrade or a program sets NEW_MEMBERS.
+  const choices = Object.entries(notifyNames).filter(([value]) => value !== 'NEW_MEMBERS' || channel?.notifyDefault === value);
+  return (
+    <>
+      {channel?.access !== 'OPEN' && <AccessField current={channel?.access} onChoose={(access) => setPrivate(access !== 'OPEN')} />}
+      <label class="check">
+        <input
+          type="checkbox"
+          name="posting"
+          value="MANAGERS"
+          defaultChecked={channel?.posting === 'MANAGERS'}
+          onChange={(event) => setManagersPost(event.currentTarget.checked)}
+        />
+        {t('channels.managersPost')}
+      </label>
+      <div class="field">
+        <label for={id}>{t('channels.notifyDefault')}</label>
+        <select
+          id={id}
+          class="input"
+          name="notifyDefault"
+          aria-describedby={channel && `${id}-hint`}
+          value={chosen ?? suggested}
+          onChange={(event) => setChosen(event.currentTarget.value)}
+        >
+          {choices.map(([value, name]) => (
+            <option key={value} value={value}>
+              {name}
+            </option>
+          ))}
+        </select>
+        {channel && <small id={`${id}-hint`}>{t('channels.notifyDefaultHint')}</small>}
+      </div>
+    </>
+  );
+}
+
+interface AccessFieldProps {
+  readonly current: ChannelAccess | undefined;
+  readonly onChoose: (access: ChannelAccess) => void;
+}
+
 /** A new channel has no default, because the choice between open and private is permanent. */
-function AccessField({ current }: { readonly current: ChannelAccess | undefined }) {
+function AccessField({ current, onChoose }: AccessFieldProps) {
   const choices = (['OPEN', 'APPROVAL', 'INVITATION'] as const).filter((access) => !current || access !== 'OPEN');
   return (
     <fieldset class="channel-access">
       <legend>{t('channels.access')}</legend>
       {choices.map((access) => (
         <label key={access} class="check">
-          <input type="radio" name="access" value={access} required defaultChecked={access === current} />
+          <input type="radio" name="access" value={access} required defaultChecked={access === current} onChange={() => onChoose(access)} />
           <span>
             {accessNames[access]} <small>{accessHints[access]}</small>
           </span>

@@ -4,17 +4,13 @@ import { UserHandle } from '../../components/user-handle.tsx';
 import { role } from '../../identity/roles/role.ts';
 import { viewer } from '../../model/viewer.ts';
 import { navigate } from '../../navigation/router.ts';
-import { joinChannelMutation, leaveChannelMutation, setChannelOptionsMutation } from './operations.generated.ts';
+import { joinChannelMutation, leaveChannelMutation } from './operations.generated.ts';
 import { showError, type ChannelProps } from './state.ts';
 import { showToast } from '../../../ui/toast.tsx';
 
 /** Lets an outsider join, ask to join or respond to an invitation, and says what joining means. */
 export function Joining({ channel: { id, access, viewerRole, viewerInvitedBy: sender }, change }: ChannelProps) {
-  const join = async () => {
-    const { channel } = await change(joinChannelMutation, { id });
-    // A private channel is usually small, and its members expect to hear of each post. The switch then appears in this place.
-    if (access !== 'OPEN' && channel?.viewerRole === 'MEMBER') await change(setChannelOptionsMutation, { id, notify: true });
-  };
+  const join = () => change(joinChannelMutation, { id });
   const showOverview = () => {
     navigate('/channels', { replace: true });
     // The channel is hidden from now on, so this link is the way to report its invitation.

@@ -9,6 +9,8 @@ export type ChannelInput = { readonly commandId?: string | null; readonly id: st
 
 export type ChannelList = 'ALL' | 'INVITED' | 'JOINED';
 
+export type ChannelNotifyDefault = 'NEW_MEMBERS' | 'OFF' | 'ON';
+
 export type ChannelPosting = 'MANAGERS' | 'MEMBERS';
 
 export type ChannelRole = 'BANNED' | 'INVITED' | 'MANAGER' | 'MEMBER' | 'NONE' | 'REQUESTED';
@@ -21,6 +23,7 @@ export type CreateChannelInput = {
   readonly description?: string | null;
   readonly externalId?: string | null;
   readonly name: string;
+  readonly notifyDefault?: ChannelNotifyDefault | null;
   readonly picture?: string | null;
   readonly posting?: ChannelPosting | null;
 };
@@ -51,6 +54,7 @@ export type UpdateChannelInput = {
   readonly description?: string | null;
   readonly id: string;
   readonly name?: string | null;
+  readonly notifyDefault?: ChannelNotifyDefault | null;
   readonly picture?: string | null;
   readonly posting?: ChannelPosting | null;
 };
@@ -70,6 +74,7 @@ export const listedChannelFragment = "fragment ListedChannel on Channel{id name 
 
 export type Channel = ListedChannel & {
   readonly posting: ChannelPosting;
+  readonly notifyDefault: ChannelNotifyDefault;
   readonly hasManager: boolean;
   readonly suspendedBy: string | null;
   readonly viewerMayPost: boolean;
@@ -79,7 +84,7 @@ export type Channel = ListedChannel & {
   readonly viewerOptions: { readonly notify: boolean; readonly hideFromHome: boolean } | null;
   readonly pinnedPosts: ReadonlyArray<Post>;
 };
-export const channelFragment = "fragment Channel on Channel{...ListedChannel posting hasManager suspendedBy viewerMayPost viewerIsOwner owner{id}viewerInvitedBy{handle name}viewerOptions{notify hideFromHome}pinnedPosts{...Post}}";
+export const channelFragment = "fragment Channel on Channel{...ListedChannel posting notifyDefault hasManager suspendedBy viewerMayPost viewerIsOwner owner{id}viewerInvitedBy{handle name}viewerOptions{notify hideFromHome}pinnedPosts{...Post}}";
 
 export type ChannelResult = {
   readonly channel: Channel | null;

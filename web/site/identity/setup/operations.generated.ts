@@ -4,6 +4,8 @@ import { type UserError, userErrorFragment } from '../../model/operations.genera
 
 export type ChannelAccess = 'APPROVAL' | 'INVITATION' | 'OPEN';
 
+export type ChannelNotifyDefault = 'NEW_MEMBERS' | 'OFF' | 'ON';
+
 export type ChannelPosting = 'MANAGERS' | 'MEMBERS';
 
 export type CreateChannelInput = {
@@ -12,6 +14,7 @@ export type CreateChannelInput = {
   readonly description?: string | null;
   readonly externalId?: string | null;
   readonly name: string;
+  readonly notifyDefault?: ChannelNotifyDefault | null;
   readonly picture?: string | null;
   readonly posting?: ChannelPosting | null;
 };

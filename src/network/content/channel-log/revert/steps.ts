@@ -6,7 +6,8 @@ import { readEventAt } from '../../../model/read-event.ts';
 import { live } from '../../../model/sql/live-schema.ts';
 import type { PostId } from '../../../model/values/post-id.ts';
 import { findChannelEntry, findChannels, findDeletedPins } from '../../channels/queries.ts';
-import { findIneligibleManagers, isMember, roleSql, type ChannelRole } from '../../channels/role-queries.ts';
+import { findIneligibleManagers, findMemberships, isMember, roleSql, type ChannelRole } from '../../channels/role-queries.ts';
+import type { NotifyDefault } from '../../notify-defaults/events.ts';
 import type { SubjectKind } from '../events.ts';
 import { findFormerProfile } from './former-profile.ts';
 import type { Outcome, Step } from './plan.ts';
@@ -90,6 +91,11 @@ async function prepareUpdate(
     const rule = kind === 'ACCESS' ? 'access' : 'posting';
     const channel = (await findChannels(services.database, [channelId])).get(channelId)!;
     return channel[rule] === first.before ? 'UNCHANGED' : { to: channelId, command: { ...command, profile: {}, [rule]: first.before } };
+  }
+  if (kind === 'NOTIFY_DEFAULT') {
+    const [channel] = await findMemberships(services.database, null, [channelId]);
+    const notifyDefault = first.before as NotifyDefault;
+    return channel!.notifyDefault === notifyDefault ? 'UNCHANGED' : { to: channelId, command: { ...command, profile: {}, notifyDefault } };
   }
   const profile = await findFormerProfile(services, kind, previous?.place);
   return profile ? { to: channelId, command: { ...command, profile } } : 'UNAVAILABLE';

@@ -18,6 +18,8 @@ import { findAbsentManagers } from '../role-queries.ts';
 import { parseName, parseBio } from '../../../identity/accounts/names.ts';
 import { findOwnershipFacts } from '../ownership/service.ts';
 import { profileKinds } from '../../channel-log/subjects.ts';
+import type { NotifyDefault } from '../../notify-defaults/events.ts';
+import { chooseFirstDefault } from '../../notify-defaults/service.ts';
 import { claimImage } from '../../../instance/media/service/claim.ts';
 
 interface ProfileInput {
@@ -26,13 +28,17 @@ interface ProfileInput {
   readonly picture?: string | null;
 }
 
-interface CreateInput extends ProfileInput, IdempotentInput, Pick<ChannelRules, 'access'> {
+interface NotifyInput {
+  readonly notifyDefault?: NotifyDefault | null;
+}
+
+interface CreateInput extends ProfileInput, NotifyInput, IdempotentInput, Pick<ChannelRules, 'access'> {
   readonly name: string;
   readonly posting?: ChannelRules['posting'] | null;
   readonly externalId?: string | null;
 }
 
-type UpdateInput = ProfileInput & ChannelInput & { readonly [Name in keyof ChannelRules]?: ChannelRules[Name] | null };
+type UpdateInput = ProfileInput & NotifyInput & ChannelInput & { readonly [Name in keyof ChannelRules]?: ChannelRules[Name] | null };
 
 /** @throws UNAUTHENTICATED, FORBIDDEN, BAD_USER_INPUT, RATE_LIMITED */
 export async function createChannel(context: Context, input: CreateInput): Promise<ChannelResult> {
@@ -47,7 +53,9 @@ export async function createChannel(context: Context, input: CreateInput): Promi
       : await chooseExternalChannelId(context, externalId);
   const parsed = await parseProfile(context, input);
   if (!parsed.ok) return parsed;
-  const command = { type: 'CreateChannel', profile: parsed.profile, access, posting: posting ?? 'MEMBERS' } as const;
+  const rules = { access, posting: posting ?? 'MEMBERS' };
+  const notifications = await chooseFirstDefault(context, rules, input.notifyDefault);
+  const command = { type: 'CreateChannel', profile: parsed.profile, ...rules, ...notifications } as const;
   const owners = { ...(externalId !== null && { externalId }), ...(managerId && { managerId }) };
   const action = asOneAction(context);
   const created = await sendToChannel(action, channelId, { ...command, ...owners }, commandId);
@@ -71,7 +79,7 @@ export async function updateChannel(context: Context, input: UpdateInput): Promi
   if (view === undefined) return fail('channel-not-found', 'id');
   const parsed = await parseProfile(context, input);
   if (!parsed.ok) return parsed;
-  const { access, posting } = input;
+  const { access, posting, notifyDefault } = input;
   const { channel } = view;
   const { name = channel.name, bio = channel.description, avatar = channel.picture } = parsed.profile;
   const differs = {
@@ -85,6 +93,7 @@ export async function updateChannel(context: Context, input: UpdateInput): Promi
     profile: parsed.profile,
     ...(access && { access }),
     ...(posting && { posting }),
+    ...(notifyDefault && { notifyDefault }),
     ...(canLog(context) && { changed: profileKinds.filter((kind) => differs[kind]) }),
   } as const;
   return sendToChannel(context, channel.id, command, input.commandId);

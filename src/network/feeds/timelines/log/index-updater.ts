@@ -12,7 +12,7 @@ import { checkNotBehind } from '../reads.ts';
 import type { TimelinePorts } from './ports.ts';
 import type { RetryingReader } from './retrying-reader.ts';
 import { noMentions, type ResolvedPost } from '../../../model/rows/resolved-post.ts';
-import { mentionedHandles, ownerOf } from '../../../content/posts/details.ts';
+import { mentionedHandles } from '../../../content/posts/details.ts';
 import type { PostContent } from '../../../content/posts/events.ts';
 
 /** The most events that are buffered while the index loads. If more arrive, loading restarts. */
@@ -152,7 +152,9 @@ export class IndexUpdater {
       const { event, user, position, posted } = enriched;
       const post = posts[at];
       if (event.type === 'PostEdited') index.edit(event, enriched.time, post);
-      if (event.type === 'PostCreated') enriched.hasFollowersToNotify = index.relations.notifyingAuthors.has(ownerOf(event.details, user));
+      // The index does not know which channels notify by default.
+      if (event.type === 'PostCreated')
+        enriched.hasFollowersToNotify = event.details?.channel !== undefined || index.relations.notifyingAuthors.has(user);
       if (event.type === 'PostDeleted') enriched.deleted = index.entries.find(event.postId);
       if (posted === undefined) index.apply(event, user, position);
       if (posted === undefined || post === undefined) continue;
