@@ -27,7 +27,7 @@ import { route } from '../navigation/router.ts';
 import { useHistoryState } from '../navigation/use-history-state.ts';
 import { Empty } from '../components/empty.tsx';
 import { profileQuery } from './operations.generated.ts';
-import { userMediaQuery, userTimelineQuery } from '../feeds/timelines/other-pages.generated.ts';
+import { userMediaQuery, userTimelineQuery } from '../feeds/timelines/operations.generated.ts';
 import { followOptionItems } from '../graph/follow-options/menu-items.ts';
 import { isRemoteHandle } from '../../../src/text/addresses.ts';
 import { site } from '../../base/site.ts';

@@ -61,6 +61,25 @@ export const publicTimelineQuery = (
   readonly atLeast?: string | null;
 }>;
 
+export type UserTimelineQuery = { readonly parent: { readonly page: PostPage } | null };
+export const userTimelineQuery = (
+  "query($handle:String!$replies:Boolean!$first:Int$after:String){parent:user(handle:$handle){page:posts(replies:$replies first:$first after:$after){...PostPage}}}" + postPageFragment + edgeFragment + pageInfoFragment + postFragment + postContentFragment + userFragment + mediaFragment
+) as Operation<UserTimelineQuery, {
+  readonly handle: string;
+  readonly replies: boolean;
+  readonly first?: number | null;
+  readonly after?: string | null;
+}>;
+
+export type UserMediaQuery = { readonly parent: { readonly page: PostPage } | null };
+export const userMediaQuery = (
+  "query($handle:String!$first:Int$after:String){parent:user(handle:$handle){page:posts(onlyMedia:true first:$first after:$after){...PostPage}}}" + postPageFragment + edgeFragment + pageInfoFragment + postFragment + postContentFragment + userFragment + mediaFragment
+) as Operation<UserMediaQuery, {
+  readonly handle: string;
+  readonly first?: number | null;
+  readonly after?: string | null;
+}>;
+
 export type HomeChangesSubscription = {
   readonly change: {
     readonly position: string;
