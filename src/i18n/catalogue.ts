@@ -40,6 +40,7 @@ import { federationAdminTexts } from './catalogue/federation-admin.ts';
 import { membersOnlyTexts } from './catalogue/members-only.ts';
 import { moderationTexts } from './catalogue/moderation.ts';
 import { notificationsTexts } from './catalogue/notifications.ts';
+import { notifyDefaultsTexts } from './catalogue/notify-defaults.ts';
 import { oauthTexts } from './catalogue/oauth.ts';
 import { passwordTexts } from './catalogue/password.ts';
 import { pollsTexts } from './catalogue/polls.ts';
@@ -112,6 +113,7 @@ export const catalogue = {
   ...membersOnlyTexts,
   ...moderationTexts,
   ...notificationsTexts,
+  ...notifyDefaultsTexts,
   ...oauthTexts,
   ...passwordTexts,
   ...pollsTexts,
