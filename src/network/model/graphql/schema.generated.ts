@@ -18,15 +18,17 @@ export type ChannelCreators = 'EVERYONE' | 'STAFF' | 'NOBODY';
 
 export type ChannelList = 'ALL' | 'JOINED' | 'INVITED';
 
-export type ChannelLogAction = 'POST_REMOVED' | 'POST_RESTORED' | 'POST_PINNED' | 'POST_UNPINNED' | 'THREAD_LOCKED' | 'THREAD_UNLOCKED' | 'MEMBER_INVITED' | 'INVITATION_WITHDRAWN' | 'MEMBER_ADMITTED' | 'REQUEST_DECLINED' | 'MEMBER_REMOVED' | 'MEMBER_BANNED' | 'MEMBER_UNBANNED' | 'MEMBER_PROMOTED' | 'MANAGER_DEMOTED' | 'OWNER_CHANGED' | 'NAME_CHANGED' | 'DESCRIPTION_CHANGED' | 'PICTURE_CHANGED' | 'ACCESS_CHANGED' | 'POSTING_CHANGED' | 'CHANNEL_MODERATED' | 'ACTIONS_REVERTED';
+export type ChannelLogAction = 'POST_REMOVED' | 'POST_RESTORED' | 'POST_PINNED' | 'POST_UNPINNED' | 'THREAD_LOCKED' | 'THREAD_UNLOCKED' | 'MEMBER_INVITED' | 'INVITATION_WITHDRAWN' | 'MEMBER_ADMITTED' | 'REQUEST_DECLINED' | 'MEMBER_REMOVED' | 'MEMBER_BANNED' | 'MEMBER_UNBANNED' | 'MEMBER_PROMOTED' | 'MANAGER_DEMOTED' | 'OWNER_CHANGED' | 'NAME_CHANGED' | 'DESCRIPTION_CHANGED' | 'PICTURE_CHANGED' | 'ACCESS_CHANGED' | 'POSTING_CHANGED' | 'NOTIFY_DEFAULT_CHANGED' | 'CHANNEL_MODERATED' | 'ACTIONS_REVERTED';
 
 export type ChannelLogAuthority = 'MANAGER' | 'SERVER' | 'STAFF';
 
 export type ChannelMeasure = 'REPLACE_MANAGERS' | 'APPOINT_MANAGER' | 'TRANSFER_OWNERSHIP' | 'CLEAR_PROFILE' | 'SUSPEND' | 'RESTORE' | 'DELETE';
 
+export type ChannelNotifyDefault = 'OFF' | 'NEW_MEMBERS' | 'ON';
+
 export type ChannelPosting = 'MEMBERS' | 'MANAGERS';
 
-export type ChannelRevertKind = 'ACCESS' | 'POSTING' | 'NAME' | 'DESCRIPTION' | 'PICTURE' | 'ROLE' | 'POST' | 'PIN' | 'LOCK';
+export type ChannelRevertKind = 'ACCESS' | 'POSTING' | 'NOTIFY_DEFAULT' | 'NAME' | 'DESCRIPTION' | 'PICTURE' | 'ROLE' | 'POST' | 'PIN' | 'LOCK';
 
 export type ChannelRevertOutcome = 'REVERTED' | 'SUPERSEDED' | 'UNAVAILABLE';
 
@@ -220,6 +222,7 @@ export interface CreateChannelInput {
   readonly picture?: string | null;
   readonly access: ChannelAccess;
   readonly posting: ChannelPosting | null;
+  readonly notifyDefault?: ChannelNotifyDefault | null;
   readonly externalId?: string | null;
   readonly commandId?: string | null;
 }
@@ -808,6 +811,7 @@ export interface UpdateChannelInput {
   readonly picture?: string | null;
   readonly access?: ChannelAccess | null;
   readonly posting?: ChannelPosting | null;
+  readonly notifyDefault?: ChannelNotifyDefault | null;
   readonly commandId?: string | null;
 }
 
@@ -1037,6 +1041,7 @@ export interface ObjectTypes {
     readonly memberCount?: number | null;
     readonly members: Source<'UserConnection'>;
     readonly name: string;
+    readonly notifyDefault: ChannelNotifyDefault;
     readonly owner?: Source<'User'> | null;
     readonly picture?: Source<'Media'> | null;
     readonly pinnedPosts: ReadonlyArray<Source<'Post'>>;
