@@ -41,6 +41,14 @@ export const threadFollowTexts = {
     ja: 'このスレッドの返信は、あなたへのメンションがある場合だけ通知されます。',
     ar: 'لن تصلك إشعارات بالردود في هذه السلسلة إلا إذا أشارت إليك.',
   },
+  'threadFollows.replied': {
+    en: '{name} replied in a thread that you follow',
+    de: '{name} hat in einem Thread geantwortet, dem du folgst',
+    es: '{name} respondió en un hilo que sigues',
+    fr: '{name} a répondu dans un fil que tu suis',
+    ja: '{name}がフォロー中のスレッドに返信しました',
+    ar: 'رد من {name} في سلسلة تتابعها',
+  },
   'threadFollows.replyCount': {
     en: { one: '{count} reply', other: '{count} replies' },
     de: { one: '{count} Antwort', other: '{count} Antworten' },

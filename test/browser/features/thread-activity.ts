@@ -179,6 +179,45 @@ export function threadActivity(stage: () => Stage): void {
     ).toBeLessThan(0.05);
   });
 
+  test('fifty replies make one notification, also as they arrive, and reading them on another device clears the badge', async () => {
+    const { nina, channel, postMany } = await createCommittee();
+    const first = await nina.post('Shall we move?', { channel });
+    const [phone, desktop] = [await open(nina, '/notifications'), await open(nina, '/channels', 1280)];
+    await phone.getByText('Nothing here yet').waitFor();
+    const entries = phone.locator('.notification-row');
+    await postMany(50, 'Vote', first.id);
+    await entries.filter({ hasText: 'Vote 49' }).getByText('50 new replies').waitFor();
+    expect([await entries.count(), await axeViolations(phone, 'main')]).toEqual([1, []]);
+    await link(desktop, 'Notifications').waitFor();
+    await phone.getByRole('link', { name: 'replied in a thread that you follow' }).click();
+    await post(phone, 'Vote 0').waitFor();
+
+    await link(phone, 'Home').click();
+    const [, , last] = await postMany(3, 'Late vote', first.id);
+    await stage().system.caughtUp();
+    await desktop.getByText('Late vote 2').waitFor();
+    for (const window of [phone, desktop]) await link(window, 'Notifications 1 unread').waitFor();
+    await phone.follow(last!.url);
+    // The badge is also polled, but only every 30 seconds.
+    await link(desktop, 'Notifications').waitFor({ timeout: 10_000 });
+  });
+
+  test('a notification unfollows its thread in one step, and Mentions still gets each reply to the viewer', async () => {
+    const { nina, channel } = await createCommittee();
+    const first = await nina.post('Shall we stay?', { channel });
+    await jonas.post('Perhaps', { inReplyTo: first.id });
+    const window = await open(nina, '/notifications');
+    await button(window, 'Mentions').click();
+    await post(window, 'Perhaps').waitFor();
+    await marta.post('Certainly', { inReplyTo: first.id });
+    await post(window, 'Certainly').waitFor();
+    await button(window, 'All').click();
+    await window.getByText('Shall we stay?').waitFor();
+    await button(window, 'Unfollow thread').click();
+    await button(window, 'Follow thread').waitFor();
+    expect(await nina.ask(`{ post(id: "${first.id}") { viewerFollowsThread } }`)).toEqual({ post: { viewerFollowsThread: false } });
+  });
+
   test('a thread outside channels can be followed, which marks its new replies, and muting is offered after unfollowing', async () => {
     const { nina } = await createCommittee();
     const first = await marta.post('Who has a ladder?');

@@ -54,12 +54,12 @@ export const userErrorFragment = "fragment UserError on UserError{code message m
 
 export type ViewerQuery = { readonly viewer: Profile | null; readonly unreadNotifications: number };
 export const viewerQuery = (
-  "{viewer{...Profile}unreadNotifications(includeChannels:true includeModeration:true)}" + profileFragment + userFragment
+  "{viewer{...Profile}unreadNotifications(includeChannels:true includeModeration:true groupThreads:true)}" + profileFragment + userFragment
 ) as Operation<ViewerQuery, Record<string, never>>;
 
 export type UnreadNotificationsQuery = { readonly unreadNotifications: number };
 export const unreadNotificationsQuery = (
-  "{unreadNotifications(includeChannels:true includeModeration:true)}"
+  "{unreadNotifications(includeChannels:true includeModeration:true groupThreads:true)}"
 ) as Operation<UnreadNotificationsQuery, Record<string, never>>;
 
 export type UnreadConversationsQuery = {

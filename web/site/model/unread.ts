@@ -39,11 +39,13 @@ export function unreadMessages(): number {
   return conversations + Number(requests > 0 && !privacy.strangersApart);
 }
 
-export async function refreshUnreadCount(): Promise<void> {
+/** Returns false if it discarded the response, which is stale if a notification arrived or was read during the request. */
+export async function refreshUnreadCount(): Promise<boolean> {
   const counted = unread.peek();
   const { unreadNotifications } = await execute(unreadNotificationsQuery).catch(() => ({
     unreadNotifications: counted,
   }));
-  // The count is stale if a notification arrived or was read during the request.
-  if (unread.peek() === counted) unread.value = unreadNotifications;
+  if (unread.peek() !== counted) return false;
+  unread.value = unreadNotifications;
+  return true;
 }

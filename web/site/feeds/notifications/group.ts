@@ -6,7 +6,7 @@ export interface NotificationGroup extends Notification {
   readonly actors: User[];
 }
 
-/** Groups all likes of a post, all reposts of a post, and consecutive follows. Mentions and replies are never grouped. */
+/** Groups all likes of a post, all reposts of a post, and consecutive follows. A followed thread keeps only its newest entry. */
 export function groupNotifications(pages: readonly (readonly Notification[])[]): NotificationGroup[][] {
   const groups = new Map<string, NotificationGroup>();
   const seen = new Set<string>();
@@ -22,7 +22,7 @@ export function groupNotifications(pages: readonly (readonly Notification[])[]):
       let row = each.group ? groups.get(each.group) : continuesGroup ? last : undefined;
       if (!row) rows.push((row = { ...each, actors: [] }));
       if (each.group) groups.set(each.group, row);
-      row.actors.push(each.actor);
+      if (each.kind !== 'THREAD') row.actors.push(each.actor);
     }
     return rows;
   });

@@ -2,6 +2,7 @@ import { computed } from '@preact/signals';
 import { groupNotifications } from './group.ts';
 import { liveNotifications, isPostNotification, storeNotification, type NotificationEdge } from './live.ts';
 import { createPaged } from '../../model/pagination.ts';
+import { isViewer } from '../../model/viewer.ts';
 import { notificationsQuery } from './operations.generated.ts';
 
 export type Tab = 'ALL' | 'MENTIONS' | 'STRANGERS';
@@ -21,11 +22,18 @@ export function createNotificationList(tab: Tab, since: string | null) {
   };
   const paged = createPaged(notificationsQuery, variables, storeNotification);
   const arrivedBefore = liveNotifications.peek().length;
-  const belongs = ({ node }: NotificationEdge) => tab === 'ALL' || (tab === 'MENTIONS' && isPostNotification(node));
+  const forTab = (edge: NotificationEdge) => (tab === 'ALL' ? edge : tab === 'MENTIONS' ? asMention(edge) : []);
   const edges = computed(() => {
     const [first = [], ...older] = paged.pages.value;
-    return [[...liveNotifications.value.slice(arrivedBefore).filter(belongs).toReversed(), ...first], ...older];
+    return [[...liveNotifications.value.slice(arrivedBefore).flatMap(forTab).toReversed(), ...first], ...older];
   });
   const pages = computed(() => groupNotifications(edges.value.map((page) => page.map(({ node }) => node))));
   return { ...paged, pages, newest: computed(() => edges.value[0]?.[0]) };
+}
+
+/** The subscription reports a reply in a channel only for its thread, but Mentions lists each reply to the viewer. */
+function asMention({ cursor, node }: NotificationEdge): NotificationEdge | [] {
+  if (isPostNotification(node)) return { cursor, node };
+  const isReply = node.kind === 'THREAD' && node.post?.channel && isViewer(node.post.inReplyTo?.author.handle ?? '');
+  return isReply ? { cursor, node: { ...node, kind: 'REPLY', group: null } } : [];
 }

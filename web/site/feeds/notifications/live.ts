@@ -11,8 +11,9 @@ import {
   notificationsPositionQuery,
   newNotificationsSubscription,
   markNotificationsReadMutation,
-  type NotificationsQuery,
-} from './operations.generated.ts';
+  readNotificationsSubscription,
+} from './live.generated.ts';
+import type { NotificationsQuery } from './operations.generated.ts';
 
 export type NotificationEdge = NotificationsQuery['page']['edges'][number];
 export type Notification = NotificationEdge['node'];
@@ -59,10 +60,26 @@ function resyncSoon(): void {
   }, resyncDelayMs);
 }
 
+let recounts = Promise.resolve();
+let isRecountWaiting = false;
+
+/** Any number of calls during a request cause one further request. */
+function recount(): void {
+  if (isRecountWaiting) return;
+  isRecountWaiting = true;
+  recounts = recounts.then(async () => {
+    isRecountWaiting = false;
+    if (!(await refreshUnreadCount())) recount();
+  });
+}
+
 /** Returns a function that unsubscribes. */
 function subscribeToNotifications(): () => void {
   let isStopped = false;
   let unsubscribe = () => {};
+  let readEvents = 0;
+  // Reading a thread reads its notification, and so does another device. The first event only states the marker.
+  const stopReads = subscribe({ query: readNotificationsSubscription, onNext: () => readEvents++ > 0 && recount() });
   async function run(): Promise<void> {
     // Fetch a starting position, so that a slow or dropped connection misses nothing.
     const now = await execute(notificationsPositionQuery).catch(() => undefined);
@@ -74,7 +91,9 @@ function subscribeToNotifications(): () => void {
       onNext: ({ edge: { cursor, node } }) =>
         batch(() => {
           resumeFrom = { after: cursor };
-          unread.value += 1;
+          if (node.kind !== 'THREAD') unread.value += 1;
+          // Only the server knows whether a reply takes the place of an unread entry for its thread.
+          if (node.kind === 'THREAD' || (isPostNotification(node) && node.post?.isReply)) recount();
           // The subscription has no room for the fields of these kinds, and a restoration replaces an older notification.
           if (/^(CHANNEL_|OWNERSHIP_|JOINED_|POST_RESTORED)/.test(node.kind)) return resyncSoon();
           liveNotifications.value = [
@@ -93,6 +112,7 @@ function subscribeToNotifications(): () => void {
   return () => {
     isStopped = true;
     unsubscribe();
+    stopReads();
   };
 }
 

@@ -1,7 +1,6 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
 import { mediaFragment, pageInfoFragment, postContentFragment, postFragment, type PageInfo, type Post, type User, userFragment } from '../../model/fragments.generated.ts';
-import { type UserError, userErrorFragment } from '../../model/operations.generated.ts';
 
 export type FilterAction = 'BLUR' | 'HIDE' | 'WARN';
 
@@ -49,7 +48,7 @@ export type NotificationsQuery = {
   };
 };
 export const notificationsQuery = (
-  "query($only:NotificationFilter$exceptGroups:[String!]$since:Position$first:Int$after:String){page:notifications(only:$only exceptGroups:$exceptGroups includeChannels:true includeModeration:true first:$first after:$after){edges{cursor node{id kind group createdAt isNewMember isNew(since:$since)actor{...User}post{...Post}reply:post{parent:inReplyTo{text contentWarning sensitive viewerFilters{title action contexts}media{description}}}channel{id name}removal{postedAt reason post{text contentWarning}}}}pageInfo{...PageInfo}}}" + userFragment + postFragment + pageInfoFragment + postContentFragment + mediaFragment
+  "query($only:NotificationFilter$exceptGroups:[String!]$since:Position$first:Int$after:String){page:notifications(only:$only exceptGroups:$exceptGroups includeChannels:true includeModeration:true groupThreads:true first:$first after:$after){edges{cursor node{id kind group createdAt isNewMember isNew(since:$since)actor{...User}post{...Post}reply:post{parent:inReplyTo{text contentWarning sensitive viewerFilters{title action contexts}media{description}}}channel{id name}removal{postedAt reason post{text contentWarning}}}}pageInfo{...PageInfo}}}" + userFragment + postFragment + pageInfoFragment + postContentFragment + mediaFragment
 ) as Operation<NotificationsQuery, {
   readonly only?: NotificationFilter | null;
   readonly exceptGroups?: ReadonlyArray<string> | null;
@@ -58,35 +57,7 @@ export const notificationsQuery = (
   readonly after?: string | null;
 }>;
 
-export type NotificationsPositionQuery = { readonly page: { readonly pageInfo: { readonly position: string } } };
-export const notificationsPositionQuery = (
-  "{page:notifications(first:0){pageInfo{position}}}"
-) as Operation<NotificationsPositionQuery, Record<string, never>>;
-
 export type ReadMarkerQuery = { readonly since: string };
 export const readMarkerQuery = (
   "{since:notificationsReadUpTo}"
 ) as Operation<ReadMarkerQuery, Record<string, never>>;
-
-export type NewNotificationsSubscription = {
-  readonly edge: {
-    readonly cursor: string;
-    readonly node: {
-      readonly id: string;
-      readonly kind: NotificationKind;
-      readonly group: string | null;
-      readonly createdAt: string;
-      readonly isNewMember: boolean;
-      readonly actor: User;
-      readonly post: Post | null;
-    };
-  };
-};
-export const newNotificationsSubscription = (
-  "subscription($after:String$since:Position){edge:notifications(after:$after since:$since includeChannels:true includeModeration:true){cursor node{id kind group createdAt isNewMember actor{...User}post{...Post}}}}" + userFragment + postFragment + postContentFragment + mediaFragment
-) as Operation<NewNotificationsSubscription, { readonly after?: string | null; readonly since?: string | null }>;
-
-export type MarkNotificationsReadMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
-export const markNotificationsReadMutation = (
-  "mutation($upTo:String!){result:markNotificationsRead(upTo:$upTo){userErrors{...UserError}}}" + userErrorFragment
-) as Operation<MarkNotificationsReadMutation, { readonly upTo: string }>;

@@ -23,6 +23,7 @@ import { Empty } from '../../components/empty.tsx';
 import './page.css';
 import { ChannelNotificationRow } from './channel-row.tsx';
 import { NotificationRow } from './row.tsx';
+import { ThreadNotificationRow } from './thread-row.tsx';
 import { changePrivacyMutation } from '../../identity/privacy/operations.generated.ts';
 import { readMarkerQuery } from './operations.generated.ts';
 import { ScheduleFailureNotice } from '../../content/scheduled-posts/failure-notice.tsx';
@@ -96,10 +97,15 @@ function NotificationList({ tab, since }: { readonly tab: Tab; readonly since: s
   // All tabs share one read marker, so only the unfiltered tab advances it.
   useEffect(() => (tab === 'ALL' ? markRead(newest) : undefined), [newest]);
   const renderItem = (group: NotificationGroup) => (
-    <div key={group.id} class={group.isNew && tab !== 'STRANGERS' ? 'notification-row new' : 'notification-row'}>
+    <div
+      key={group.kind === 'THREAD' ? group.group : group.id}
+      class={group.isNew && tab !== 'STRANGERS' ? 'notification-row new' : 'notification-row'}
+    >
       {group.isNew && tab !== 'STRANGERS' && <span class="visually-hidden">{t('notifications.new')}</span>}
       {isPostNotification(group) ? (
         group.post && <PostRow id={group.post.id} parent={group.reply?.parent} showsParentExcerpt />
+      ) : group.kind === 'THREAD' ? (
+        <ThreadNotificationRow notification={group} />
       ) : group.channel ? (
         <ChannelNotificationRow notification={group} />
       ) : (
