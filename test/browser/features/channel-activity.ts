@@ -68,7 +68,6 @@ export function channelActivity(stage: () => Stage): void {
   });
 
   test('the composer says who is not in the channel and who can reply, and a manager invites them', async () => {
-    await cox.post('Ask @oar_guest, @oar_stroke', { channel: crew });
     const window = await open(cox, 390, `/channels/${crew}`);
     await window.locator('.channel-about').waitFor();
     await window.getByRole('button', { name: 'New post' }).click();
@@ -83,10 +82,6 @@ export function channelActivity(stage: () => Stage): void {
     await window.getByText('They have been invited.').waitFor();
     expect(await visitor.ask('{ pendingChannelCount }')).toEqual({ pendingChannelCount: 1 });
     await window.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
-
-    await window.locator('article[data-post]', { hasText: 'Ask @oar_guest, @oar_stroke' }).getByRole('button', { name: 'Reply' }).click();
-    const addressees = window.getByRole('group', { name: 'Also replying to' }).getByRole('button');
-    await expect.poll(() => addressees.allInnerTexts()).toEqual(['@oar_stroke']);
 
     const member = await open(rower, 1280, `/channels/${outings}`);
     await member.getByLabel('What’s happening?').fill('Come along, @oar_guest and @oar_cox ');

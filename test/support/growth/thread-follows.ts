@@ -35,7 +35,8 @@ export async function growFollowedThreads(site: Site, step: Step): Promise<void>
   await step((fan) => post(fan, { channel, inReplyTo: { postId: site.ids['crowded']!, authorId: idOf('host') } }));
 }
 
-const notifications = 'notifications(groupThreads: true, $page) { edges { cursor node { kind isNew actor { name } post { text } } } }';
+const notifications =
+  'notifications(groupThreads: true, $page) { edges { cursor node { kind isNew actor { name } post { text } thread { unreadReplyIds } } } }';
 const unreadNotifications = 'unreadNotifications(groupThreads: true)';
 const thread = 'replyCount isUnread unreadReplyIds firstUnreadReply { url }';
 

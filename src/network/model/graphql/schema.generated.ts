@@ -1900,6 +1900,7 @@ export interface ObjectTypes {
     readonly post?: Source<'Post'> | null;
     readonly record?: Source<'NotificationRecord'> | null;
     readonly removal?: Source<'ChannelPostRemoval'> | null;
+    readonly thread?: Source<'ThreadActivity'> | null;
   };
   NotificationConnection: {
     readonly edges: ReadonlyArray<Source<'NotificationEdge'>>;

@@ -178,10 +178,11 @@ test('an entry can be marked by its id, even after a reply of its recipient has 
   const thread = await post(ben, 'thread');
   await act(ann, 'followThread', thread);
   await reply(ben, 'reply', thread);
-  const [{ node }] = (await ann.ask('{ notifications(groupThreads: true) { edges { node { id group } } } }')).notifications.edges;
+  const [{ node }] = (await ann.ask('{ notifications(groupThreads: true) { edges { node { id group thread { replyCount } } } } }'))
+    .notifications.edges;
   await reply(ann, 'own', thread);
   await ann.ask(`mutation { markNotificationRead(id: "${node.id}") { __typename } }`);
-  expect([node.group, await listOf(ann)]).toEqual([`THREAD-${thread.id}`, ['THREAD reply (read)']]);
+  expect([node.group, node.thread, await listOf(ann)]).toEqual([`THREAD-${thread.id}`, { replyCount: 1 }, ['THREAD reply (read)']]);
   const rest = await ann.ask(`{ notifications(kinds: [THREAD], exceptGroups: ["${node.group}"]) { edges { cursor } } }`);
   expect(rest.notifications.edges).toEqual([]);
 });

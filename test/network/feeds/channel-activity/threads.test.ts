@@ -9,6 +9,8 @@ const { site, join, openClub } = useClubSite({ rates: 'off' });
 
 type Post = { readonly id: string };
 
+type UnreadThread = { readonly firstPost: { text: string } | null; readonly isUnread: boolean; readonly unreadReplyIds: string[] };
+
 const reply = (user: Member, text: string, { id }: Post) => user.post(text, { inReplyTo: id });
 
 async function markRead(user: Member, ...posts: Post[]): Promise<void> {
@@ -28,7 +30,7 @@ async function open(access: Parameters<typeof openClub>[0] = 'INVITATION') {
     const fields = 'unreadCount(includeReplies: true) unreadThreads { firstPost { text } isUnread unreadReplyIds }';
     const { unreadCount, unreadThreads } = (await club.read(user, `viewerActivity { ${fields} }`)).viewerActivity;
     expect(unreadThreads).toHaveLength(unreadCount);
-    return unreadThreads.map((each: any) => `${each.firstPost?.text}${each.isUnread ? '*' : ''} ${each.unreadReplyIds.length}`);
+    return unreadThreads.map((each: UnreadThread) => `${each.firstPost?.text}${each.isUnread ? '*' : ''} ${each.unreadReplyIds.length}`);
   }
   return { ...club, unread };
 }
@@ -86,10 +88,10 @@ test('one step clears a channel or all of them, and the other devices learn of i
   await club.act(ann, 'markChannelRead');
   expect([await club.unread(ann), await other.unread(ann)]).toEqual([[], ['there* 0']]);
 
-  const live = ann.listen<object>('channelActivity { channel { id } }');
+  const live = ann.listen<{ channel: object | null }>('channelActivity { channel { id } }');
   await eventually(() => live.entries.length > 0, 'the subscription has started');
   await ann.ask('mutation { markAllChannelsRead { __typename } }');
-  await eventually(() => live.entries.filter((entry: any) => entry.channel === null).length > 1, 'the list is to be loaded again');
+  await eventually(() => live.entries.filter((entry) => entry.channel === null).length > 1, 'the list is to be loaded again');
   expect(await other.unread(ann)).toEqual([]);
   await reply(other.ben, 'later', threads[1]);
   expect(await other.unread(ann)).toEqual(['there 1']);

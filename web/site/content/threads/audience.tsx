@@ -2,7 +2,6 @@ import { useEffect } from 'preact/hooks';
 import { t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { draftOf, saveDraft } from '../../model/drafts.ts';
-import { isMemberRole, useRoles } from '../channels/mentions/roles.ts';
 import { isForFollowers } from '../posts/composer/visibility.ts';
 import { loadParticipation, participationOf } from './participation.ts';
 import type { WhoMayAnswer } from './participation.generated.ts';
@@ -67,18 +66,11 @@ export function ReplyControlPicker({ rule, isInChannel, onChange }: PickerProps)
   );
 }
 
-/** Lists the other participants that a reply to the post `to` will notify, and lets the author remove them. */
+/** Lists the other participants that a reply to the post `to` will notify, and lets the author remove them. In a channel, they choose for themselves. */
 export function Addressees({ to, draftKey }: { readonly to: string; readonly draftKey: string }) {
   useEffect(() => void loadParticipation(to), [to]);
-  const participants = participationOf(to)?.othersInTalk ?? [];
-  const { without = [], channel } = draftOf(draftKey);
-  // The outsiders of a private channel are never notified.
-  const privateId = channel?.isPrivate ? channel.id : undefined;
-  const { roles } = useRoles(
-    privateId,
-    participants.map(({ handle }) => handle),
-  );
-  const others = participants.filter(({ handle }) => !privateId || roles.some((each) => each.user.handle === handle && isMemberRole(each)));
+  const others = participationOf(to)?.othersInTalk ?? [];
+  const { without = [] } = draftOf(draftKey);
   if (others.length === 0) return null;
   const toggle = (id: string) =>
     saveDraft(draftKey, { without: without.includes(id) ? without.filter((each) => each !== id) : [...without, id] });
@@ -92,7 +84,7 @@ export function Addressees({ to, draftKey }: { readonly to: string; readonly dra
         </button>
       ))}
       <span>
-        {!channel && isForFollowers(draftKey) && `${t('posts.followersOnly')} · `}
+        {isForFollowers(draftKey) && `${t('posts.followersOnly')} · `}
         {t('threads.addOthers')}
       </span>
     </div>

@@ -98,7 +98,7 @@ function subscribeToNotifications(): () => void {
           if (/^(CHANNEL_|OWNERSHIP_|JOINED_|POST_RESTORED)/.test(node.kind)) return resyncSoon();
           liveNotifications.value = [
             ...liveNotifications.peek(),
-            storeNotification({ cursor, node: { ...node, isNew: true, reply: null, channel: null, removal: null } }),
+            storeNotification({ cursor, node: { ...node, isNew: true, reply: null, thread: null, channel: null, removal: null } }),
           ];
           if (isPostNotification(node) && node.post?.inReplyTo && !node.post.editedAt) recordReply(node.post);
         }),

@@ -15,14 +15,14 @@ import { isMutedOrBlocked } from '../../model/users.ts';
 import { cardLinkProps } from '../../navigation/router.ts';
 import type { Notification } from './live.ts';
 
-/** The one entry for a followed thread. It loads the thread itself, so that a page without such entries costs nothing more. */
+/** The one entry for a followed thread. One that has arrived through the subscription loads its thread itself. */
 export function ThreadNotificationRow({ notification }: { readonly notification: Notification }) {
   const { actor, createdAt } = notification;
   const reply = notification.post && cachedPost(notification.post.id).value;
   const thread = useMemo(watchThread, []);
-  useEffect(() => void (reply && thread.refresh(reply.id)), [reply?.id]);
+  useEffect(() => void (reply && !notification.thread && thread.refresh(reply.id)), [reply?.id]);
   if (!reply || isMutedOrBlocked(actor.handle)) return null;
-  const { viewerFollowsThread = true, threadActivity: activity } = thread.state.value ?? {};
+  const { viewerFollowsThread = true, threadActivity: activity = notification.thread } = thread.state.value ?? {};
   const count = activity ? unreadRepliesOf(activity).length : 0;
   // The thread opens at its first new reply.
   const path = (activity && count > 0 && threadPath(activity)) || postPath(reply);

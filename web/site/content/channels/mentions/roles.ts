@@ -18,11 +18,11 @@ export async function findRoles(id: string, handles: readonly string[], signal: 
 }
 
 /** The users' roles in a channel, `delayMs` after the last change of `handles`. Call `reload` after changing a role. */
-export function useRoles(channelId: string | undefined, handles: readonly string[], delayMs = 0) {
+export function useRoles(channelId: string, handles: readonly string[], delayMs: number) {
   const [found, setFound] = useState<Roles & { readonly channelId: string }>();
   const [reloads, setReloads] = useState(0);
   useEffect(() => {
-    if (channelId === undefined || handles.length === 0) return undefined;
+    if (handles.length === 0) return undefined;
     const request = new AbortController();
     const timer = setTimeout(async () => {
       const roles = await findRoles(channelId, handles, request.signal);
