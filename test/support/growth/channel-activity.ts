@@ -24,7 +24,13 @@ export async function createChannelMembers(site: Site): Promise<void> {
   await send('deaf', { type: 'MuteUser', otherId: idOf('star') });
   const create = async (_: unknown, number: number) => {
     const channel = channelIdOf(`club ${number}`);
-    await sendTo(channel, { type: 'CreateChannel', profile: { name: 'Club' }, access: 'INVITATION', posting: 'MEMBERS' });
+    await sendTo(channel, {
+      type: 'CreateChannel',
+      notifyDefault: 'OFF',
+      profile: { name: 'Club' },
+      access: 'INVITATION',
+      posting: 'MEMBERS',
+    });
     for (const user of number < 8 ? ['in10', 'in100'] : ['in100']) await admit(user, channel);
     await post('regular', { channel });
   };

@@ -9,6 +9,8 @@ export async function growChannelCases(site: Site, step: Step, someFans: string[
   await site.mutate('root', 'decide', { handle: spammer, measures: ['LIMIT'], words: 'Spam' });
   const spamOf = (fan: string) => channelIdOf(`spam ${fan}`);
   const rules = { access: 'OPEN', posting: 'MEMBERS' };
-  await step((fan) => sendTo(spamOf(fan), { type: 'CreateChannel', profile: { name: 'Spam' }, ...rules, managerId: idOf(spammer) }));
+  await step((fan) =>
+    sendTo(spamOf(fan), { type: 'CreateChannel', notifyDefault: 'OFF', profile: { name: 'Spam' }, ...rules, managerId: idOf(spammer) }),
+  );
   await step((fan) => site.mutate(fan, 'report', { channelId: spamOf(fan), reason: 'Spam' }), someFans);
 }

@@ -10,7 +10,7 @@ const fansPerChannel = 12;
 
 async function joinNewChannel({ direct }: Site, name: string): Promise<UserId> {
   const id = direct.channelIdOf(name);
-  await direct.sendTo(id, { type: 'CreateChannel', profile: { name }, access: 'APPROVAL', posting: 'MEMBERS' });
+  await direct.sendTo(id, { type: 'CreateChannel', notifyDefault: 'OFF', profile: { name }, access: 'APPROVAL', posting: 'MEMBERS' });
   await direct.send('archivist', { type: 'FollowUser', followeeId: id });
   await direct.sendTo(id, { type: 'SetChannelRole', userId: direct.idOf('archivist'), role: 'MEMBER', absent: [], isWaiting: true });
   return id;

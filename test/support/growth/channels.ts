@@ -48,7 +48,7 @@ export async function growChannels({ ids, direct }: Site, step: Step): Promise<v
   const setRole = (id: UserId, user: string, role: string, more = {}) =>
     sendTo(id, { type: 'SetChannelRole', userId: idOf(user), role, absent: [], ...more });
   const create = (name: string, access: string) =>
-    sendTo(channelIdOf(name), { type: 'CreateChannel', profile: { name }, access, posting: 'MEMBERS' });
+    sendTo(channelIdOf(name), { type: 'CreateChannel', notifyDefault: 'OFF', profile: { name }, access, posting: 'MEMBERS' });
 
   await step(async (fan) => {
     for (const followeeId of [channel, forum]) await send(fan, { type: 'FollowUser', followeeId });

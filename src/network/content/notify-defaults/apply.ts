@@ -4,7 +4,7 @@ import { plainArray, type Write } from '../../../projections/postgres/database.t
 import type { SchemaName } from '../../../projections/projection.ts';
 import type { AfterBatchHook } from '../../../projections/tables/create-projection.ts';
 import { inSchema } from '../../../projections/tables/table-sql.ts';
-import { isChannelId } from '../../model/values/channel.ts';
+import { isChannel, isChannelId } from '../../model/values/channel.ts';
 
 // A channel's default becomes a row in `follow_options` for each member who has not chosen, in the transaction that adds the membership
 // or changes the default. No way of joining has to know about it, and the queries for notifications read the same table as for a choice.
@@ -15,7 +15,7 @@ import { isChannelId } from '../../model/values/channel.ts';
 export const applyNotifyDefaults: AfterBatchHook = {
   after: ['UserFollowed', 'FollowerAccepted', 'ChannelNotifyDefaultSet'],
   statements,
-  afterLoad: addOptions('schema.follows'),
+  afterLoad: addOptions(`(select * from schema.follows where ${isChannel('followee')})`),
 };
 
 function* statements(schema: SchemaName, commits: readonly RecordedCommit[]): Generator<Write> {
@@ -46,7 +46,8 @@ function* statements(schema: SchemaName, commits: readonly RecordedCommit[]): Ge
 function addOptions(memberships: string): string {
   return `insert into schema.follow_options (follower, followee, option, by_default, place)
     select follower, followee, 'notify', true, greatest(member.place, chosen.place)
-    from ${memberships} member join schema.notify_defaults chosen on chosen.channel_id = member.followee and setting <> 'OFF'
+    from ${memberships} member
+    cross join lateral (select * from schema.notify_defaults where channel_id = member.followee and setting <> 'OFF' offset 0) chosen
     where (setting = 'ON' or chosen.place < greatest(member.place,
         (select yes.place from schema.acceptances yes where (yes.followee, yes.follower) = (member.followee, member.follower))))
       and not exists (select from schema.notify_opt_outs where (user_id, channel_id) = (member.follower, member.followee) offset 0)
