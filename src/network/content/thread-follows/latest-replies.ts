@@ -34,7 +34,7 @@ function refreshSql(threads: string): string {
     where is_copied and follower.ctid = found.address and latest_reply is distinct from ${value}`;
 }
 
-const refreshChanged = refreshSql(`select ${threadOf('post.id', 'schema')} from unnest($1::uuid[]) post (id)
+const refreshChanged = refreshSql(`select ${threadOf('post.id', 'schema')} from unnest($1::uuid[]) post (id) union select unnest($1::uuid[])
   union select followed.* from unnest($2::uuid[]) deleted (id),
     lateral (select thread_id from schema.followed_threads where user_id = deleted.id offset 0) followed`);
 

@@ -1,7 +1,6 @@
 import { readModelTable } from '../../model/declarations/table.ts';
 import type { PostId } from '../../model/values/post-id.ts';
 import type { EventContext } from '../../../projections/tables/table.ts';
-import { threadOf } from '../threads/rules.ts';
 
 const keyOf = ({ threadId }: { readonly threadId: PostId }, { user }: EventContext) => ({ user_id: user, thread_id: threadId });
 
@@ -14,6 +13,10 @@ const unfollowedThreads = readModelTable({
   removedBy: { ThreadUnfollowed: keyOf },
   onAccountDeletion: { deleteBy: ['user_id'] },
 });
+
+/** A thread's first post can turn out to be a reply when it is imported. The position keeps that from affecting the rows of the same batch. */
+const threadOfReply = `coalesce((select case when link.place = batch.place then link.thread_id end
+  from schema.thread_links link where link.post_id = batch.thread_id), batch.thread_id)`;
 
 /** Who follows which thread, and since when. A row outlives the post that caused it, and the user's access to the thread. */
 const followedThreads = readModelTable({
@@ -38,7 +41,7 @@ const followedThreads = readModelTable({
   },
   // A reply's row arrives with the reply's own id, so a later `ThreadUnfollowed` in the same batch has not canceled it.
   completedBy: `select user_id, thread_id, min(place), null::bigint
-    from (select user_id, ${threadOf('batch.thread_id', 'schema')} as thread_id, place from batch offset 0) began
+    from (select user_id, ${threadOfReply} as thread_id, place from batch offset 0) began
     where not exists (select from schema.unfollowed_threads ended
       where (ended.user_id, ended.thread_id) = (began.user_id, began.thread_id) and ended.place > began.place offset 0)
     group by 1, 2`,
