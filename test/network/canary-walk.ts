@@ -100,10 +100,13 @@ function callsOf({ name, args }: GraphQLField<unknown, unknown>, values: Values)
   };
   // Cover both read paths: `first` is served from memory, and `last` from PostgreSQL.
   const ends = args.flatMap((each) => (each.name === 'first' || each.name === 'last' ? `${each.name}: ${pageSize}` : []));
-  return cartesianProduct([...args.map(choicesOf), ends.length > 0 ? ends : ['']], ' ').map((given) =>
-    given.trim() === '' ? name : `${name}(${given.trim()})`,
-  );
+  return cartesianProduct([...args.map(choicesOf), ends.length > 0 ? ends : ['']], ' ')
+    .filter((given) => !isRedundant(given))
+    .map((given) => (given.trim() === '' ? name : `${name}(${given.trim()})`));
 }
+
+/** `kinds` overrides the arguments that add kinds of notification, and each of those would double the number of requests. */
+const isRedundant = (given: string): boolean => /\bkinds:/.test(given) && /\b(include\w+|groupThreads):/.test(given);
 
 /** The paths of all GET routes, except streams and static assets. */
 export function pathsOf(values: Values, search: string): string[] {

@@ -354,7 +354,7 @@ export const weights: Partial<Record<Command['type'], number>> = {
   StoreRemoteActor: 10,
   Vote: 10,
   CreatePost: 25,
-  CreateChannelLink: 10,
+  CreateChannelLink: 16,
   AdmitByLink: 10,
   UseChannelLink: 10,
   RemoveChannelPost: 2,

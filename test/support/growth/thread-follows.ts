@@ -58,6 +58,7 @@ export const threadFollowProbes: readonly Probe[] = [
   ...fieldPages('Query.notifications, behind the replies of one thread', 'host', notifications, { share: 0 }),
   field('Query.unreadNotifications, many followed threads', 'subscriber', unreadNotifications),
   field('Query.unreadNotifications, many replies in one thread', 'host', unreadNotifications),
+  field('ThreadActivity.unreadReplyIds', 'lurker', 'post(id: "<crowded>") { threadActivity { unreadReplyIds } }'),
   field('ThreadActivity.replyCount', 'lurker', `post(id: "<crowded>") { threadActivity { ${thread} } }`),
   field('ChannelActivity.unreadCount, replies', 'lurker', 'channel(id: "<talk>") { viewerActivity { unreadCount(includeReplies: true) } }'),
   field('ChannelActivity.unreadThreads', 'lurker', `channel(id: "<talk>") { viewerActivity { unreadThreads { ${thread} } } }`),
