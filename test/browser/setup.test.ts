@@ -111,8 +111,10 @@ describe.skipIf(chromium === undefined)('setup on a phone, behind a proxy (skipp
     expect(about).toEqual({ name: 'Bird Club', joining: 'INVITED', membersOnly: true, linkPreviews: true, smallCommunity: true });
     await window.goto(`${proxy.url}/channels`);
     await window.locator('main').getByRole('link', { name: 'Club news' }).click();
+    await window.locator('.channel-about').waitFor();
+    await window.getByRole('button', { name: 'New post' }).click();
     await window.getByLabel('What’s happening?').fill('The hide is closed on Saturday.');
-    await window.locator('main').getByRole('button', { name: 'Post', exact: true }).click();
+    await window.getByRole('dialog').getByRole('button', { name: 'Post', exact: true }).click();
     await window.locator('article[data-post]').waitFor();
     await window.goto(`${proxy.url}/settings/site`);
     await inspect(window, 'setup-settings', '.logo-field');

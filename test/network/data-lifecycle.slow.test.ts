@@ -361,6 +361,7 @@ async function doEverything(system: WholeSystem, handle: (typeof handles)[number
   const reply = await say(friend, 'Really?', { parent: own, quote: own.post });
   for (const type of ['HideAnswer', 'UnhideAnswer'] as const) await execute(type, reply.post);
   for (const type of ['LeaveThread', 'RejoinThread', 'PinPost', 'UnpinPost'] as const) await execute(type, own.post);
+  for (const type of ['UnfollowThread', 'FollowThread'] as const) await execute(type, { threadId: own.post.postId });
   await execute('SetQuotePolicy', { postId: own.post.postId, policy: 'followers' });
   await execute('SetDefaultQuotePolicy', { policy: 'nobody' });
   await execute('RevokeQuote', { postId: reply.post.postId, quotedId: own.post.postId });

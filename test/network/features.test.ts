@@ -66,7 +66,9 @@ describe('features', () => {
 describe('the account deletion policy', () => {
   it.for(tables.filter(({ onAccountDeletion: policy }) => typeof policy === 'string'))('of $name is backed by event handlers', (table) => {
     const expected = table.onAccountDeletion === 'in-batches' ? /^(?:PostDeleted|UserUn\w+)$/ : /^AccountDeleted$/;
-    expect(Object.keys({ ...table.removedBy, ...table.changedBy })).toContainEqual(expect.stringMatching(expected));
+    const hooks = features.flatMap((feature) => (feature.tables?.includes(table) && feature.afterBatch) || []);
+    const handled = [...Object.keys({ ...table.removedBy, ...table.changedBy }), ...hooks.flatMap(({ after }) => after)];
+    expect(handled).toContainEqual(expect.stringMatching(expected));
   });
 
   it('only uses indexed columns', () => {

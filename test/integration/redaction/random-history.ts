@@ -106,7 +106,8 @@ export async function writeRandomHistory(seed: number): Promise<History> {
   function changeChannel(time: number): Promise<void> {
     const present = channels.filter(({ standing }) => standing !== 'deleted');
     if (present.length >= concurrentChannels) {
-      const type = pick(Object.keys(channelGenerators) as Command['type'][])!;
+      const types = Object.keys(channelGenerators) as Command['type'][];
+      const type = (choices.oneIn(3) && pick(types.filter((each) => !commandTypes.has(each)))) || pick(types)!;
       return send(type, turnOf(pick(choices.oneIn(20) ? channels : present)!, time));
     }
     channels.push(decider.initial(deriveChannelId(String(channels.length), log.namespace)));
