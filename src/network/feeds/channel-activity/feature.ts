@@ -1,6 +1,6 @@
 import { clampPositions, type RecoveryRule } from '../../model/declarations/recovery.ts';
 import type { Feature } from '../../model/feature.ts';
-import { channelReadTables, repliedThreads, threadReadTable } from './tables.ts';
+import { channelReadTables, repliedThreads, replyReadStartTable, threadReadTable } from './tables.ts';
 import type { ChannelWatchers } from './watchers.ts';
 
 const readMarker = {
@@ -22,7 +22,7 @@ const clampThreadMarker: RecoveryRule = (row, { place }) => ({
 export const channelActivityFeature: Feature = {
   tables: [repliedThreads],
   state: {
-    migrations: [channelReadTables, threadReadTable],
+    migrations: [channelReadTables, threadReadTable, replyReadStartTable],
     tables: [
       {
         ...readMarker,
@@ -41,6 +41,12 @@ export const channelActivityFeature: Feature = {
         ...readMarker,
         name: 'starling.channel_read_start',
         description: 'the position from which posts in channels can be unread',
+        onAccountDeletion: 'keep',
+      },
+      {
+        ...readMarker,
+        name: 'starling.reply_read_start',
+        description: 'the position from which replies can be unread',
         onAccountDeletion: 'keep',
       },
     ],

@@ -11,7 +11,7 @@ import { parseChannelId } from '../../model/values/channel.ts';
 import { parsePostId, type PostId } from '../../model/values/post-id.ts';
 import { advanceAllChannelMarkers, advanceChannelMarker, markPosts } from './markers.ts';
 
-// Reading a reply also reads the notification of its thread, so these use cases wake the subscriptions of both.
+// Reading a post also reads its notification, so these use cases wake the subscriptions of both.
 
 /** @throws UNAUTHENTICATED, CURSOR_INVALID */
 export async function markChannelRead(
@@ -69,5 +69,5 @@ async function mark(context: Context, postIds: readonly PostId[]): Promise<void>
   const viewerId = viewerOf(context);
   const threads = await markPosts(database, viewerId, postIds);
   for (const channelId of new Set(threads.flatMap((thread) => thread.channelId ?? []))) channelWatchers.publishRead(viewerId, channelId);
-  if (threads.some(({ isFollowed }) => isFollowed)) readWatchers.publish(viewerId);
+  if (threads.some(({ mayHaveNotified }) => mayHaveNotified)) readWatchers.publish(viewerId);
 }

@@ -35,7 +35,8 @@ export async function advanceAllChannelMarkers(db: Queryable, userId: UserId, up
 export interface MarkedThread {
   readonly threadId: PostId;
   readonly channelId: UserId | null;
-  readonly isFollowed: boolean;
+  /** The user follows the thread, or is notified about the channel's posts. */
+  readonly mayHaveNotified: boolean;
 }
 
 /** Marks those of the posts that are unread, and returns their threads. */
@@ -53,7 +54,8 @@ const markSql = `with ${hiddenFrom(user)}
     lateral (select ${threadOf('posts.id')} as id offset 0) thread, ${seenIn(user, 'thread.id', threadStart(user, 'thread.id', 'posts.channel_id'))}
   where ${isUnseen('posts.place')} and ${canBeUnread(user)} group by 2, 3 order by 2
   on conflict (user_id, thread_id) do update set singles = mark.singles || excluded.singles
-  returning thread_id as "threadId", channel_id as "channelId", ${followsThreadSince(user, 'mark.thread_id')} is not null as "isFollowed"`;
+  returning thread_id as "threadId", channel_id as "channelId", ${followsThreadSince(user, 'mark.thread_id')} is not null
+    or exists (select from ${live}.follow_options where (follower, followee, option) = (${user}, mark.channel_id, 'notify')) as "mayHaveNotified"`;
 
 /** Moves each marker up to the oldest unread post, so that a thread that has been read costs one lookup. Nothing is lost without it. */
 const compactSql = `with ${hiddenFrom(user)}, gaps as materialized (

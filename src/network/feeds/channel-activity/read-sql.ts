@@ -51,7 +51,8 @@ export const canBeUnread = (user: UserSql): string =>
 
 /** Selects the id and place of the unread replies among a thread's newest, newest first. Needs the row `seen`, and `hiddenFrom(user)`. */
 export const selectUnreadReplies = (user: UserSql, thread: string): string => `select post_id, place from (
-    select post_id, place from ${live}.replies where thread_id = ${thread} and place > seen.up_to and not ${hasMutedThread(user, thread)}
+    select post_id, place from ${live}.replies where thread_id = ${thread} and place > greatest(seen.up_to, (select max(place) from starling.reply_read_start))
+      and not ${hasMutedThread(user, thread)}
     order by place desc limit ${limits.threadRepliesExaminedMax}) reply
   where ${isUnseen('reply.place')} and (select ${canBeUnread(user)} from ${live}.posts where posts.id = reply.post_id) order by place desc`;
 

@@ -31,6 +31,16 @@ create table if not exists starling.thread_read_marks (
   primary key (user_id, thread_id));`,
 };
 
+export const replyReadStartTable: StateTableSql = {
+  name: 'start of unread replies',
+  schema: 'starling',
+  sql: `
+-- No reply could be unread before this migration, so all earlier ones count as read. A new database has no checkpoint yet.
+create table if not exists starling.reply_read_start (place bigint primary key);
+insert into starling.reply_read_start select max(place) from starling.checkpoints
+  having max(place) is not null and not exists (select from starling.reply_read_start);`,
+};
+
 /** The threads of channels that have replies. `place` is that of the latest one, even if it was deleted. */
 export const repliedThreads = readModelTable({
   name: 'replied_threads',

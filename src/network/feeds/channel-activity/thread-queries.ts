@@ -5,6 +5,7 @@ import { threadOf } from '../../content/threads/rules.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import type { PostId } from '../../model/values/post-id.ts';
 import { hiddenFrom } from '../../visibility/accounts-sql.ts';
+import { isInAudience, isShutOutOfChannel } from '../../visibility/sql.ts';
 import { joined } from './queries.ts';
 import { seenIn, selectUnreadReplies, threadStart, unreadFirstPost } from './read-sql.ts';
 
@@ -41,15 +42,20 @@ export interface ThreadCounts {
   readonly replyCount: number;
 }
 
-/** Returns one result for each post, about its thread. Without a first post, there is no counter, and only the newest replies are counted. */
-export function findThreadCounts(db: Queryable, posts: readonly PostId[]): Promise<ThreadCounts[]> {
+/**
+ * Returns one result for each post, about its thread. Without a first post, there is no counter, and only the newest replies are counted.
+ * A viewer who cannot read the thread, although they can see this post, learns only what `Post.replyCount` tells them.
+ */
+export function findThreadCounts(db: Queryable, userId: UserId | null, posts: readonly PostId[]): Promise<ThreadCounts[]> {
+  const mayRead = `not ${isShutOutOfChannel(viewer, 'wanted.id')} and (first.id is null or ${isInAudience(viewer, 'first')})`;
+  const counted = `(select count(*) from (select from ${live}.replies where thread_id = thread.id limit ${limits.threadRepliesExaminedMax}) some_replies)`;
   return db.query<ThreadCounts>({
     name: 'thread-counts',
-    text: `select thread.id as "threadId", coalesce((select thread_reply_count from ${live}.posts where id = thread.id),
-        (select count(*) from (select from ${live}.replies where thread_id = thread.id limit ${limits.threadRepliesExaminedMax}) some_replies))::int as "replyCount"
-      from unnest($1::uuid[]) with ordinality as wanted (id, number), lateral (select ${threadOf('wanted.id')} as id offset 0) thread
-      order by wanted.number`,
-    values: [plainArray(posts)],
+    text: `select thread.id as "threadId", coalesce(case when ${mayRead} then coalesce(first.thread_reply_count, ${counted})
+        else (select reply_count from ${live}.posts where id = wanted.id) end, 0)::int as "replyCount"
+      from unnest($2::uuid[]) with ordinality as wanted (id, number) cross join lateral (select ${threadOf('wanted.id')} as id offset 0) thread
+      left join lateral (select * from ${live}.posts where id = thread.id offset 0) first on true order by wanted.number`,
+    values: [userId, plainArray(posts)],
   });
 }
 

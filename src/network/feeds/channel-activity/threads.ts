@@ -17,8 +17,8 @@ export interface UnreadInThread {
 
 // The loaders have no cache, so each of several mutations in one request sees its own change.
 
-export function getThreadCounts({ loaders, services }: Context, { postId }: ThreadActivity): Promise<ThreadCounts> {
-  const read = (posts: readonly PostId[]) => oncePerKey(posts, (distinct) => findThreadCounts(services.database, distinct));
+export function getThreadCounts({ loaders, services, viewerId }: Context, { postId }: ThreadActivity): Promise<ThreadCounts> {
+  const read = (posts: readonly PostId[]) => oncePerKey(posts, (distinct) => findThreadCounts(services.database, viewerId, distinct));
   return loaders.once('thread counts', () => new DataLoader(read, { cache: false })).load(postId);
 }
 

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { limits } from '../../../../src/config/limits.ts';
+import { replyReadStartTable } from '../../../../src/network/feeds/channel-activity/tables.ts';
 import type { Member } from '../../../support/moderated-site.ts';
 import { userClient } from '../../../support/user-client.ts';
 import { eventually } from '../../../support/wait-for.ts';
@@ -152,12 +153,13 @@ test('outside a channel, replies are unread only for a follower of the thread, f
   });
 });
 
-test('a former member learns no id of a reply, and an outsider can mark nothing', async () => {
+test('a former member learns neither ids nor the size of a thread, and an outsider can mark nothing', async () => {
   const { manager, ann, outsider, post, setRole } = await open();
   const thread = await post(ann, 'thread');
   await setRole(ann, 'NONE');
   const secret = await reply(manager, 'secret', thread);
-  expect(await activityOf(ann, thread)).toMatchObject({ unreadReplyIds: [], firstUnreadReply: null });
+  await reply(manager, 'deeper', secret);
+  expect(await activityOf(ann, thread)).toMatchObject({ replyCount: 1, unreadReplyIds: [], firstUnreadReply: null });
   for (const user of [ann, outsider]) await markRead(user, thread, secret);
   const { id } = (await manager.ask('{ viewer { id } }')).viewer;
   const text = 'select from starling.thread_read_marks where thread_id = $1 and user_id <> $2';
@@ -169,4 +171,22 @@ test('too many ids, or one that is no id of a post, are refused', async () => {
   const post = await user.post('post');
   for (const posts of [[{ id: 'nonsense' }], Array.from({ length: limits.pageSizeMax + 1 }, () => post)])
     await expect(markRead(user, ...posts)).rejects.toThrow('must be the ids of at most 100 posts');
+});
+
+test('a public reply does not reveal the size of a thread for followers', async () => {
+  const [author, stranger] = [await join(), await join()];
+  const thread = await author.post('thread', { visibility: 'FOLLOWERS' });
+  await reply(author, 'for followers', thread);
+  const shown = await author.post('for everyone', { inReplyTo: thread.id, visibility: 'PUBLIC' });
+  expect([(await activityOf(author, shown)).replyCount, (await activityOf(stranger, shown)).replyCount]).toEqual([2, 0]);
+});
+
+test('replies from before the upgrade that made them unread count as read', async () => {
+  const { manager, ann, ben, post, unread } = await open();
+  const thread = await post(manager, 'thread');
+  await reply(ben, 'old', thread);
+  await site.system.services.database.query({ text: replyReadStartTable.sql });
+  expect(await unread(ann)).toEqual(['thread* 0']);
+  await reply(ben, 'new', thread);
+  expect(await unread(ann)).toEqual(['thread* 1']);
 });
