@@ -23,7 +23,7 @@ import { toPostItem, type Digest, type MissedItem } from './missed.ts';
 
 type Ports = Reads & { readonly logId: LogId; readonly mutedWords: Pick<MutedWords, 'match'> };
 
-/** Returns the unread posts and replies up to `upTo` that `listed` does not have, newest first. One item beyond the limit shows that there are more. */
+/** Returns the unread posts and replies up to `upTo` that `listed` does not have. One item beyond the limit shows that there are more. */
 export async function findMissedChannelPosts(
   ports: Ports,
   digest: Digest,
@@ -33,10 +33,10 @@ export async function findMissedChannelPosts(
 ): Promise<MissedItem[]> {
   const { database, numericIds } = ports;
   const pathOf = ({ author, position }: PostRow) => `@${author.handle}/${numericIds.format(position)}`;
-  const posts = (await findUnreadSinceLastEmail(ports, digest))
+  const unread = (await findUnreadSinceLastEmail(ports, digest))
     .filter((post) => comparePositions(post.position, upTo) <= 0 && !listed.some(({ path }) => path === pathOf(post)))
-    .toSorted((one, other) => comparePositions(other.position, one.position))
-    .slice(0, limits.digestItemsMax + 1);
+    .toSorted((one, other) => comparePositions(other.position, one.position));
+  const posts = takeTurns(unread).slice(0, limits.digestItemsMax + 1);
   const channelIds = posts.map(({ channel }) => channel!.id);
   const channels = await findChannels(database, channelIds);
   const items: MissedItem[] = [];
@@ -47,6 +47,17 @@ export async function findMissedChannelPosts(
     items.push(toPostItem({ title, body, path: pathOf(post) }, post));
   }
   return items;
+}
+
+/** Starts with the first post of each channel, then the second, so that a busy channel cannot crowd out the others. */
+function takeTurns(posts: readonly PostRow[]): PostRow[] {
+  const counts = new Map<UserId, number>();
+  const turns = posts.map((post) => {
+    const turn = counts.get(post.channel!.id) ?? 0;
+    counts.set(post.channel!.id, turn + 1);
+    return { post, turn };
+  });
+  return turns.toSorted((one, other) => one.turn - other.turn).map(({ post }) => post);
 }
 
 async function findUnreadSinceLastEmail(ports: Ports, { userId, firstPlace }: Digest): Promise<PostRow[]> {

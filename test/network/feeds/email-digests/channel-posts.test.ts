@@ -64,6 +64,15 @@ test('emails the first unread replies of a thread, and one reply to a member who
   expect(quotesIn(await deliver(ben))).toEqual([['five']]);
 });
 
+test('a busy channel does not crowd out the others', async () => {
+  const [{ manager, ann, post }, busy] = [await openClub('INVITATION'), await openClub('OPEN')];
+  await busy.act(ann, 'joinChannel');
+  await subscribe(ann);
+  await post(manager, 'The meeting has moved');
+  for (let count = 0; count <= limits.digestItemsMax; count += 1) await busy.post(busy.ben, 'chat');
+  expect(quotesIn(await deliver(ann))[0]!.slice(0, 3)).toEqual(['chat', 'The meeting has moved', 'chat']);
+});
+
 test('a post writes nothing for a member who is already waiting for an email', async () => {
   const { manager, ann, post } = await openClub('OPEN');
   await subscribe(ann);
