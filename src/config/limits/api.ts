@@ -122,6 +122,8 @@ export const apiLimits = {
   registrationsPerAddressMax: 1_000,
   /** Uses per invitation. This bounds the harm of a leaked link. */
   invitationUsesMax: 2_000,
+  /** Accounts that can be created with a staff member's link to a channel, unless the link has a limit of its own. */
+  linkSignUpsDefault: 100,
   /** How long a setup link is valid. It is short because the link appears in the server's output, which is often stored. */
   setupLinkMs: 3_600_000,
   /** Days that an invitation can be valid. */

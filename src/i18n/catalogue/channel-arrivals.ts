@@ -57,6 +57,14 @@ export const channelArrivalsTexts = {
     ja: 'このリンクは使えません',
     ar: 'هذا الرابط لا يعمل',
   },
+  'channelLinks.invalidHint': {
+    en: 'It has expired, is used up or was revoked. A link also stops working for you if you leave the channel or are removed. Ask a manager for a new one.',
+    de: 'Er ist abgelaufen, aufgebraucht oder wurde widerrufen. Ein Link gilt für dich auch nicht mehr, wenn du den Kanal verlässt oder entfernt wirst. Bitte die Leitung um einen neuen.',
+    es: 'Ha caducado, se ha agotado o se ha revocado. Un enlace también deja de servirte si sales del canal o te expulsan. Pide uno nuevo a un gestor.',
+    fr: 'Il a expiré, est épuisé ou a été révoqué. Un lien cesse aussi de fonctionner pour toi si tu quittes le canal ou si on t’en retire. Demandes-en un nouveau à un gestionnaire.',
+    ja: '期限切れ、上限到達、または取り消し済みです。チャンネルから退出した場合や外された場合も、そのリンクは使えなくなります。マネージャーに新しいリンクを依頼してください。',
+    ar: 'انتهت صلاحيته أو استُنفد أو أُلغي. ويتوقف الرابط عن العمل لك أيضًا إذا غادرت القناة أو أُزلت منها. اطلب رابطًا جديدًا من أحد المديرين.',
+  },
   'channelLinks.logIn': {
     en: 'Log in to join',
     de: 'Anmelden und beitreten',

@@ -1,6 +1,14 @@
 import type { Texts } from '../text.ts';
 
 export const threadFollowTexts = {
+  'threadFollows.whoIsNotified': {
+    en: 'Notifies those who follow this thread. To notify others, mention them.',
+    de: 'Benachrichtigt alle, die diesem Thread folgen. Erwähne andere, um sie zu benachrichtigen.',
+    es: 'Se notifica a quienes siguen este hilo. Para notificar a otros, menciónalos.',
+    fr: 'Notifie les personnes qui suivent ce fil. Pour en notifier d’autres, mentionne-les.',
+    ja: 'このスレッドをフォローしている人に通知されます。ほかの人に通知するにはメンションしてください。',
+    ar: 'يُشعَر من يتابعون هذه السلسلة. لإشعار غيرهم، أشِر إليهم.',
+  },
   'threadFollows.follow': {
     en: 'Follow thread',
     de: 'Thread folgen',

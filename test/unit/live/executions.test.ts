@@ -247,6 +247,7 @@ test('every field that depends on the viewer is marked by its name or by @perVie
     'ThreadActivity.firstPost',
     'ThreadActivity.firstUnreadReply',
     'ThreadActivity.isUnread',
+    'ThreadActivity.replyCount',
     'ThreadActivity.unreadReplyIds',
     'ThreadChange.line',
     'ThreadLine.viewerMayHide',

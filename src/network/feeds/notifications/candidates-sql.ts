@@ -1,7 +1,7 @@
 import type { Order } from '../../../projections/pages.ts';
 import type { SqlFunction } from '../../../projections/projection.ts';
 import { live } from '../../model/sql/live-schema.ts';
-import { newPostSource } from './new-posts.ts';
+import { channelPostSource, plainNewPostSource, singleChannelPostSource } from './of-channel-posts.ts';
 import { channelSource } from './of-channels/sql.ts';
 import { recordSource } from './of-records.ts';
 import { threadReplySource, threadSource } from './of-threads.ts';
@@ -14,17 +14,16 @@ import { oneActorSource, selectCommon } from './stored.ts';
 // longer than reading a page. A page therefore has only the common kinds in its own plan. It gets the others from a function, in which each
 // source has a separate plan that is set up only if the recipient has such rows.
 
-const sourcesWithoutThreads: readonly Source[] = [
+const sharedSources: readonly Source[] = [
   oneActorSource,
   followRequestSource,
-  newPostSource,
   postUpdateSource,
   recordSource,
   channelSource,
   channelRequestSource,
 ];
 
-const sources = [...sourcesWithoutThreads, threadSource];
+const sources = [...sharedSources, plainNewPostSource, channelPostSource, threadSource];
 
 /** SQL expressions that select the nearest `size` candidates between two positions. Several candidates can have the same position. */
 export interface Batch extends Omit<SourceScope, 'nearest'> {
@@ -50,7 +49,7 @@ export function selectCandidates(batch: Batch): string {
 /** The same without the function, for one position. A statement for many recipients then sets up each source only once. */
 export function selectCandidatesInline(batch: Batch, groupThreads: boolean): string {
   const scope = scopeOf(batch);
-  const others = groupThreads ? [...sourcesWithoutThreads, threadReplySource] : sourcesWithoutThreads;
+  const others = [...sharedSources, ...(groupThreads ? [singleChannelPostSource, threadReplySource] : [plainNewPostSource])];
   return [selectCommon(scope), ...others.map((source) => selectFrom(source, scope))].join(' union all ');
 }
 

@@ -79,7 +79,7 @@ export interface Notification {
   readonly record?: NotifyingRecord;
   readonly channel?: ChannelNotice;
   readonly thread?: ThreadNotice;
-  /** It is listed but alerts no device: an invitation from a stranger, or a restoration or reply that closely follows another. */
+  /** It is listed but alerts no device: an invitation from a stranger, or a restoration, post or reply that closely follows another. */
   readonly isQuiet?: boolean;
   readonly createdAt: number;
   readonly position: Position;
@@ -88,7 +88,7 @@ export interface Notification {
 export interface NotificationRow extends Notification {
   /** It is the follow with which a new member's account was created, from the recipient's invitation. */
   readonly isArrival: boolean;
-  /** The recipient's read marker, and whether they have marked this notification by itself, or read the reply of a `THREAD`. */
+  /** The recipient's read marker, and whether they have marked this notification by itself, or, with `groupThreads`, read its post. */
   readonly read: { readonly upTo: Position; readonly isMarked: boolean };
 }
 

@@ -8,6 +8,7 @@ import { canBeNotifiedOf } from '../../visibility/sql.ts';
 import { isUnseen, seenIn, threadStart } from '../channel-activity/read-sql.ts';
 import { isImported } from './new-posts.ts';
 import { isMarkedSql, readMarkerSql } from './read-markers.ts';
+import { needsNoReminder } from './repeats-sql.ts';
 import type { Source } from './source.ts';
 import { isAlsoMention } from './stored.ts';
 import { wasNotifiedAt } from './table.ts';
@@ -48,8 +49,8 @@ function selectNotifications(recipient: UserSql, threads: string, shown: string,
   return `select thread.place, 'THREAD'::text as kind, reply.author_id as actor, reply.id as post_id, reply.created_at as notified_at,
       reply.id is not null and (select not ${notifiesOtherwise(recipient)}
         from (select reply.id as post_id, reply.author_id as actor, reply.place, reply.parent_author_id, reply.channel_id) event) as is_shown,
-      case when reply.id is not null then json_build_object('isQuiet', ${isQuiet},
-        'thread', json_build_object('id', thread.id, 'place', reply.place::text, 'isRead', ${hasRead(recipient, 'reply')})) end as about
+      case when reply.id is not null then json_build_object('isQuiet', ${isQuiet}, 'isRead', ${hasRead(recipient, 'reply')},
+        'thread', json_build_object('id', thread.id, 'place', reply.place::text)) end as about
     from ${threads} thread left join lateral (select * from (${shown}) reply where not ${hasMutedThread(recipient, 'thread.id')} offset 0) reply on true`;
 }
 
@@ -73,15 +74,19 @@ export const threadSource: Source = {
   details: () => 'event.about',
 };
 
-/** For one reply, at the position `wanted.place`. It is quiet while the recipient has yet to read the recent reply before it. */
+/** For one reply, at the position `wanted.place`. It is quiet if the reply before it is unread, and no reminder is due. */
 export const threadReplySource: Source = {
   ...threadSource,
   rows({ recipient }) {
     const threads = `(select followed.thread_id as id, followed.place as since, posts.place, posts.id as post_id
       from ${live}.posts join ${live}.replies on post_id = posts.id, ${followedBy(recipient)}
         and followed.thread_id = replies.thread_id and posts.place = wanted.place and followed.place < posts.place offset 0)`;
-    const isQuiet = `(select earlier.author_id <> ${recipient} and earlier.created_at > reply.created_at - ${limits.threadAlertGapMs}
-        and earlier.place > ${readMarkerSql(recipient)} and not ${hasRead(recipient, 'earlier')}
+    const readUpTo = `greatest(thread.since, ${readMarkerSql(recipient)}, seen.up_to)`;
+    const began = `(select created_at from ${seenIn(recipient, 'thread.id', threadStart(recipient, 'thread.id', 'reply.channel_id'))}, lateral (
+        select post_id, place from ${live}.replies where thread_id = thread.id and place > ${readUpTo} order by place limit 1) first
+      join ${live}.posts on posts.id = first.post_id)`;
+    const isQuiet = `(select earlier.author_id <> ${recipient} and earlier.place > ${readMarkerSql(recipient)} and not ${hasRead(recipient, 'earlier')}
+        and ${needsNoReminder(began, 'earlier.created_at', 'reply.created_at')}
       from (${selectNewest('thread.place - 1', concerns(recipient))}) earlier) is true`;
     return selectNotifications(
       recipient,

@@ -38,15 +38,15 @@ const definePages = (order: Order) =>
 const selectPages = { first: definePages('desc'), last: definePages('asc') };
 
 /**
- * A thread's notification can stand above the read marker although its reply is read. There can be any number of those, so only the newest
+ * A notification can stand above the read marker although its post is read. There can be any number of those, so only the newest
  * notifications are examined.
  */
-const isReadThread = `(details #>> '{thread,isRead}')::boolean or (details #>> '{thread,place}')::bigint <= wanted.above`;
+const isReadElsewhere = `(details ->> 'isRead')::boolean or (details #>> '{thread,place}')::bigint <= wanted.above`;
 
 const selectCounts = sharedStatement<{ count: number; checks: number }, PageParameter>(
   'count-notifications',
   pageParameters,
-  `select count(*) filter (where (${isReadThread}) is not true)::int as count, count(details -> 'filterCheck')::int as checks
+  `select count(*) filter (where (${isReadElsewhere}) is not true)::int as count, count(details -> 'filterCheck')::int as checks
   from ${wantedPage}, lateral (${selectPage('desc')}) page`,
 );
 

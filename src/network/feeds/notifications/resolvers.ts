@@ -60,7 +60,7 @@ export const resolvers = {
   Notification: {
     id: (notification, _, { services }) => notificationId(services.numericIds, notification),
     post: ({ postId }, _, { loaders }) => (postId === null ? null : loaders.shownPost(postId)),
-    thread: ({ thread }) => thread && { postId: thread.id },
+    thread: ({ thread, postId }) => thread && { postId: postId! },
     channel: ({ channel }, _, context) => channel && loadChannel(context, channel.id),
     removal: ({ channel }) => channel?.removal && { ...channel.removal, postedAt: idTimestamp(channel.removal.postId) },
     group: groupOf,

@@ -23,7 +23,9 @@ export interface NotificationColumns extends UserColumns {
 interface Details {
   readonly record?: NotifyingRecord;
   readonly channel?: ChannelNotice;
-  readonly thread?: { readonly id: PostId; readonly place: string; readonly isRead: boolean };
+  readonly thread?: { readonly id: PostId; readonly place: string };
+  /** The recipient has read its post, or marked it by itself. */
+  readonly isRead?: boolean;
   readonly isQuiet?: boolean;
   /** A post to which the rules in rules-sql.ts do not apply. */
   readonly postId?: PostId;
@@ -47,7 +49,7 @@ export interface CheckedRow {
 }
 
 export function toCheckedRow(logId: LogId, recipient: UserId, found: NotificationColumns): CheckedRow {
-  const { filterCheck, thread, ...details } = found.details ?? {};
+  const { filterCheck, thread, isRead, ...details } = found.details ?? {};
   const row: NotificationRow = {
     recipient,
     kind: found.kind,
@@ -58,7 +60,7 @@ export function toCheckedRow(logId: LogId, recipient: UserId, found: Notificatio
     createdAt: Number(found.notified_at),
     position: unpackPosition(logId, found.place),
     isArrival: found.is_arrival,
-    read: { upTo: unpackPosition(logId, found.read_up_to), isMarked: thread?.isRead ?? found.is_marked },
+    read: { upTo: unpackPosition(logId, found.read_up_to), isMarked: isRead ?? found.is_marked },
   };
   return { row, passes: filterCheck === undefined || passesFilters(filterCheck) };
 }

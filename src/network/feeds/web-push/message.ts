@@ -3,6 +3,7 @@ import type { Position } from '../../../events/position.ts';
 import type { Translate } from '../../../i18n/catalogue.ts';
 import { directionOf, type Language } from '../../../i18n/text.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
+import { findChannels } from '../../content/channels/queries.ts';
 import { findPosts } from '../../content/posts/queries.ts';
 import { findThreadIds } from '../../content/threads/queries.ts';
 import { findNotificationWarning } from '../../graph/filters/queries.ts';
@@ -60,7 +61,7 @@ export async function buildPushMessage(
   if (!notification?.postId || notification.kind === 'POST_RESTORED') return undefined;
   const { kind } = notification;
   if (kind !== 'POST' && !(kind === 'MENTION' || kind === 'QUOTE' ? mentions : answers)) return undefined;
-  if (kind === 'THREAD' && (notification.isQuiet || !isUnread(notification))) return undefined;
+  if (threads && (kind === 'THREAD' || kind === 'POST') && (notification.isQuiet || !isUnread(notification))) return undefined;
   const described = await describePostNotification({ database, numericIds }, notification, t);
   if (described === undefined) return undefined;
   const { post, ...message } = described;
@@ -77,8 +78,11 @@ export async function describePostNotification(
   const [post] = await findPosts(database, position.logId, [{ id: postId!, viewer: recipient }]);
   if (!post) return undefined;
   const { name, handle } = post.author;
+  const channel = kind === 'THREAD' && post.channel && (await findChannels(database, [post.channel.id])).get(post.channel.id);
   return {
-    title: t(kind in titles ? titles[kind as keyof typeof titles] : 'push.reply', { name }),
+    title: channel
+      ? t('digest.channelReply', { name, channel: channel.name })
+      : t(kind in titles ? titles[kind as keyof typeof titles] : 'push.reply', { name }),
     body: notificationBody(post, await findNotificationWarning(database, recipient, post), t),
     path: `@${handle}/${numericIds.format(post.position)}`,
     post,

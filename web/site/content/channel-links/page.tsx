@@ -69,7 +69,8 @@ function Preview({ code, signUp }: LinkProps) {
   return (
     <Query query={channelLinkQuery} variables={{ code, withCreator: !isOutsider }}>
       {({ link }) => {
-        if (!link) return <Empty title={t('channelLinks.invalid')} text={t('error.channelLinkInvalid')} />;
+        if (!link)
+          return <Empty title={t('channelLinks.invalid')} text={signUp ? t('error.channelLinkInvalid') : t('channelLinks.invalidHint')} />;
         return isMember(link) ? <OpenChannel id={link.channelId} /> : <Invitation code={code} link={link} signUp={signUp} />;
       }}
     </Query>

@@ -4,9 +4,11 @@ import type { User } from '../../model/fragments.generated.ts';
 /** Similar notifications shown as one row. It has the fields of the newest one. */
 export interface NotificationGroup extends Notification {
   readonly actors: User[];
+  /** The ids of a channel's consecutive new posts, newest first. */
+  readonly newPostIds: string[];
 }
 
-/** Groups all likes of a post, all reposts of a post, and consecutive follows. A followed thread keeps only its newest entry. */
+/** Groups all likes of a post, all reposts of a post, consecutive follows, and consecutive posts in a channel. A followed thread keeps only its newest entry. */
 export function groupNotifications(pages: readonly (readonly Notification[])[]): NotificationGroup[][] {
   const groups = new Map<string, NotificationGroup>();
   const seen = new Set<string>();
@@ -17,13 +19,19 @@ export function groupNotifications(pages: readonly (readonly Notification[])[]):
       if (seen.has(each.id)) continue;
       seen.add(each.id);
       const last = rows.at(-1);
-      const continuesGroup =
-        each.kind === 'FOLLOW' && last?.kind === 'FOLLOW' && last.isNew === each.isNew && !last.isNewMember && !each.isNewMember;
+      const continuesGroup = last?.kind === each.kind && last.isNew === each.isNew && isSeries(last, each);
       let row = each.group ? groups.get(each.group) : continuesGroup ? last : undefined;
-      if (!row) rows.push((row = { ...each, actors: [] }));
+      if (!row) rows.push((row = { ...each, actors: [], newPostIds: [] }));
       if (each.group) groups.set(each.group, row);
-      if (each.kind !== 'THREAD') row.actors.push(each.actor);
+      if (each.kind === 'POST' && each.post) row.newPostIds.push(each.post.id);
+      if (each.kind !== 'THREAD' && !row.actors.some(({ handle }) => handle === each.actor.handle)) row.actors.push(each.actor);
     }
     return rows;
   });
+}
+
+function isSeries(one: Notification, other: Notification): boolean {
+  if (one.kind === 'FOLLOW') return !one.isNewMember && !other.isNewMember;
+  const channelId = one.kind === 'POST' && one.post?.channel?.id;
+  return Boolean(channelId) && channelId === other.post?.channel?.id;
 }

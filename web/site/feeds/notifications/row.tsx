@@ -1,5 +1,5 @@
 import { siteUrl } from '../../../base/urls.ts';
-import { rich } from '../../../base/texts.ts';
+import { rich, t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { Time } from '../../../ui/time.tsx';
 import type { NotificationGroup } from './group.ts';
@@ -27,6 +27,8 @@ const displayByKind = {
 const newMember = { icon: 'person', text: 'notifications.newMember' } as const;
 const editedPoll = { icon: 'poll', text: 'notifications.pollEdited' } as const;
 
+const excerptsMax = 3;
+
 export function NotificationRow({ group }: { readonly group: NotificationGroup }) {
   const kind = group.kind as keyof typeof displayByKind;
   const actors = group.actors.filter(({ handle }) => !isMutedOrBlocked(handle));
@@ -39,7 +41,15 @@ export function NotificationRow({ group }: { readonly group: NotificationGroup }
     : kind === 'EDIT' && post?.poll?.viewerChoices.length
       ? editedPoll
       : displayByKind[kind];
-  const path = post ? postPath(post) : kind === 'FOLLOW_REQUEST' ? '/requests' : `/@${actors[0]!.handle}`;
+  const series = group.newPostIds.length > 1 && group.newPostIds;
+  const excerpts = series ? series.slice(0, excerptsMax).map((id) => cachedPost(id).value) : [post];
+  const path = series
+    ? `/channels/${group.post?.channel?.id}`
+    : post
+      ? postPath(post)
+      : kind === 'FOLLOW_REQUEST'
+        ? '/requests'
+        : `/@${actors[0]!.handle}`;
   return (
     <article class={`notification notification-${icon}`} {...cardLinkProps(path)}>
       <Icon name={icon} filled={icon === 'heart'} />
@@ -54,25 +64,30 @@ export function NotificationRow({ group }: { readonly group: NotificationGroup }
         </p>
         <p>
           <a href={siteUrl(path)}>
-            {rich(text, {
-              names: (
-                <b>
-                  {count > 2 ? (
-                    rich('common.manyNames', { name: <NameWithHost of={actors[0]!} />, count: count - 1 })
-                  ) : (
-                    <Names of={actors} />
-                  )}
-                </b>
-              ),
-              count,
-            })}
+            {series
+              ? t('timelines.newPosts', { count: series.length })
+              : rich(text, {
+                  names: (
+                    <b>
+                      {count > 2 ? (
+                        rich('common.manyNames', { name: <NameWithHost of={actors[0]!} />, count: count - 1 })
+                      ) : (
+                        <Names of={actors} />
+                      )}
+                    </b>
+                  ),
+                  count,
+                })}
           </a>
         </p>
         {post?.channel && <ChannelLabel channel={post.channel} isPrivate={post.visibility === 'FOLLOWERS'} />}
-        {post && (
-          <p class="notification-post">
-            <Excerpt text={summaryOf(post)} />
-          </p>
+        {excerpts.map(
+          (each) =>
+            each && (
+              <p key={each.id} class="notification-post">
+                <Excerpt text={summaryOf(each)} />
+              </p>
+            ),
         )}
       </div>
     </article>

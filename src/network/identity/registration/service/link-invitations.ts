@@ -22,7 +22,7 @@ export async function inviteWithLink(context: Context, { code, channelId, days, 
   if (context.session?.scopes || context.services.backendOnly) return;
   const usesMax = (await isInvitingMember(context)) ? limits.memberInvitationUsesMax : limits.invitationUsesMax;
   try {
-    await invite(context, { uses: Math.min(uses ?? usesMax, usesMax), days, note: '', link: { code, channelId } });
+    await invite(context, { uses: Math.min(uses ?? limits.linkSignUpsDefault, usesMax), days, note: '', link: { code, channelId } });
   } catch (error) {
     if (!(['FORBIDDEN', 'BAD_USER_INPUT', 'RATE_LIMITED'] as const).some((refusal) => hasCode(error, refusal))) throw error;
   }

@@ -182,7 +182,8 @@ export function Composer({
         <DraftQuote draftKey={draftKey} />
         <FurtherPosts draftKey={draftKey} scope={scope} />
         {channel && <MentionedOutsiders channel={channel} text={[text, ...further].join('\n')} />}
-        {inReplyTo !== undefined && !channel && <Addressees to={inReplyTo} draftKey={draftKey} />}
+        {inReplyTo !== undefined &&
+          (channel ? <p class="addressees">{t('threadFollows.whoIsNotified')}</p> : <Addressees to={inReplyTo} draftKey={draftKey} />)}
         {isOutsider && <JoinToReply post={parent} />}
         {isReplyForbidden && (
           <p class="replies-closed">
