@@ -125,7 +125,7 @@ test('only threads, messages, moderation, roles in channels and decisions about 
   const affectsOthers = /^(User(Blocked|Unblocked)|Follower|Quote(Revoked|Approved)|ReplyDetached|DeletedReplyLinked)/;
   // These are in the stream of a deleted channel, beside the `Follower` events of its members.
   const channelRoles =
-    /^Channel(Manager(Added|Removed)|Invitation(Sent|Answered)|RequestAnswered|LinkCreated|OwnerChanged|Action\w+|Revert\w+)$/;
+    /^Channel(Manager(Added|Removed)|Invitation(Sent|Answered)|RequestAnswered|Link(Created|Used)|OwnerChanged|Action\w+|Revert\w+)$/;
   const moderation =
     /^(Report|Moderation|Thread(Locked|Unlocked)|Measures|Appeal|Note|Role|ResetLink|Admission|Channel(Moderated|PostRemoved))/;
   const unexpected = withIds

@@ -115,6 +115,18 @@ export function randomActions(
     await on('transferChannel', channel, user, `user: "${channel.owner.handle}"`);
   }
 
+  /** Several users reply in a new thread, which some of them follow. */
+  async function discuss(channel = chance(0.6) && channels[1]!): Promise<void> {
+    if (channel) for (const user of users) await on('joinChannel', channel, user);
+    const start = posts.length;
+    await post(channel ? `channel: "${channel.id}"` : '');
+    for (let count = 0; count < 4 && posts.length > start; count += 1) {
+      const parent = oneOf(posts.slice(start));
+      await on('followThread', parent);
+      await post(`inReplyTo: "${parent.id}"`, parent);
+    }
+  }
+
   /** Each action with its relative frequency. */
   const actions: readonly (readonly [number, () => Promise<unknown>])[] = [
     [6, () => post(chance(0.3) ? 'visibility: FOLLOWERS' : '')],
@@ -148,6 +160,7 @@ export function randomActions(
     [5, () => on('leaveChannel', oneOf(channels))],
     [12, () => setRole(oneOf(['MEMBER', 'MEMBER', 'INVITED', 'INVITED', 'INVITED', 'MANAGER', 'NONE', 'NONE', 'BANNED']))],
     [5, () => on('setChannelOptions', oneOf(channels), oneOf(users), `notify: ${chance(0.85)}`)],
+    [3, discuss],
     [5, postAndRemove],
     [2, lendChannel],
     [8, askToJoin],

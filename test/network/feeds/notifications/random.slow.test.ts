@@ -66,7 +66,7 @@ test(
 
     // Some seeds miss one of the rarest kinds.
     expect(seen.size).toBeGreaterThanOrEqual(allKinds.length - 3);
-    expect(threadCount).toBeGreaterThan(0);
+    expect(threadCount).toBeGreaterThan(10);
     const replayed = await system.runOperation({ job: 'replay', arguments: {} }, quietOperation);
     expect(replayed).toMatchObject({ projections: [{ outcome: 'equal' }, { outcome: 'equal' }, { outcome: 'equal' }] });
     await checkEveryone();
