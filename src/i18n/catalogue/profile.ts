@@ -153,7 +153,7 @@ export const profileTexts = {
     es: 'Con respuestas',
     fr: 'Avec les réponses',
     ja: '投稿と返信',
-    ar: 'المنشورات والردود',
+    ar: 'مع الردود',
   },
   'profile.media': { en: 'Media', de: 'Medien', es: 'Multimedia', fr: 'Médias', ja: 'メディア', ar: 'الوسائط' },
   'profile.noMedia': {

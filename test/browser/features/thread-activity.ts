@@ -218,6 +218,19 @@ export function threadActivity(stage: () => Stage): void {
     expect(await nina.ask(`{ post(id: "${first.id}") { viewerFollowsThread } }`)).toEqual({ post: { viewerFollowsThread: false } });
   });
 
+  test('a series of posts is one notification, which leads to the channel, where a reply says whom it notifies', async () => {
+    const { nina, channel, postMany } = await createCommittee();
+    await nina.act('setChannelOptions', `id: "${channel}" notify: true`);
+    await postMany(5, 'Point');
+    const window = await open(nina, '/notifications');
+    await link(window, '5 new posts').waitFor();
+    expect(await window.locator('.notification-post').allInnerTexts()).toEqual(['Point 4', 'Point 3', 'Point 2']);
+    await link(window, '5 new posts').click();
+    await post(window, 'Point 4').waitFor();
+    await post(window, 'Point 4').getByRole('button', { name: 'Reply' }).click();
+    await window.getByText('Notifies those who follow this thread.').waitFor();
+  });
+
   test('a thread outside channels can be followed, which marks its new replies, and muting is offered after unfollowing', async () => {
     const { nina } = await createCommittee();
     const first = await marta.post('Who has a ladder?');

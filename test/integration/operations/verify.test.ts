@@ -239,7 +239,7 @@ describe('read models', () => {
       { posts: 2 },
     ],
     [
-      `insert into ${liveSchema}.posts select gen_random_uuid(), id, 7, 7, null, null, '', null, false, null, false, false, false, false, null, null, null, null, null, null, null, null, null, null, 0, 0, 0, 0, null, null, null, null, false, false from ${liveSchema}.users where handle = $9`,
+      `insert into ${liveSchema}.posts select gen_random_uuid(), id, 7, 7, null, null, '', null, false, null, false, false, false, false, null, null, null, null, null, null, null, null, null, null, 0, 0, 0, 0, 0, null, null, null, null, false, false from ${liveSchema}.users where handle = $9`,
       { posts: 1, entriesForeign: 1 },
     ],
     [
