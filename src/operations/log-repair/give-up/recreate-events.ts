@@ -3,6 +3,7 @@ import { LogCorrupt, type EventLog } from '../../../events/event-log.ts';
 import type { DomainEvent, EventType } from '../../../events/event-types.ts';
 import { userStreamOf, type StreamName, type UserId } from '../../../events/ids.ts';
 import { unpackPosition } from '../../../events/position.ts';
+import { mentionedHandles } from '../../../network/content/posts/details.ts';
 import { eventTypes } from '../../../network/events.ts';
 import { networkProjection } from '../../../network/tables.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
@@ -40,7 +41,11 @@ export async function recreateEvents(log: EventLog, { database, network }: ReadM
       if (rows === undefined) covered.clear();
       for (const row of rows ?? []) {
         const stream = (row['stream'] as StreamName | undefined) ?? userStreamOf(row['owner'] as UserId);
-        const event = toEvent(restriction, restriction.type === 'PostEdited' ? await withAudience(row, log) : row, stream);
+        const event = toEvent(
+          restriction,
+          restriction.type === 'PostEdited' ? withoutNewMentions(await withAudience(row, log)) : row,
+          stream,
+        );
         if (event) additions.push({ stream, event });
         else covered.clear();
       }
@@ -70,6 +75,12 @@ async function withAudience(row: Row, log: EventLog): Promise<Row> {
   const created = (await log.commitAt(position))!.events[position.index] as Extract<DomainEvent, { type: 'PostCreated' }>;
   const { visibility, channel } = created.details ?? {};
   return { ...row, details: { ...(row['details'] as Row | null), ...(visibility && { visibility }), ...(channel && { channel }) } };
+}
+
+/** A mention can give access to a post. The edit must therefore end those that it drops, and add none. */
+function withoutNewMentions(row: Row): Row {
+  const edit = row as unknown as Extract<DomainEvent, { type: 'PostEdited' }>;
+  return { ...row, formerHandles: [...new Set([...(edit.formerHandles ?? []), ...mentionedHandles(edit)])] };
 }
 
 /** Returns undefined if the log could not read the event back. */

@@ -113,7 +113,7 @@ export const restrictions: readonly Restriction[] = [
   {
     type: 'PostEdited',
     sql: `select a.author_id as owner, id as "postId", a.edit_count as number, a.text, b.place as "createdAt",
-        array(select handle from live.mentions where post_id = id) as "formerHandles",
+        array(select handle from rebuilt.mentions where post_id = id) as "formerHandles",
         (select jsonb_object_agg(key, value) from jsonb_each(jsonb_build_object(
           'contentWarning', a.content_warning, 'sensitive', nullif(a.sensitive, false), 'language', a.language, 'media', a.media::jsonb,
           'data', a.data, 'mentions', a.listed_mentions::jsonb, 'remote', a.remote::jsonb, 'topics', string_to_array(a.topics, ' '),
