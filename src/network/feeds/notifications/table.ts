@@ -47,7 +47,7 @@ export const notifications = readModelTable({
     notifications_about: '(about)',
     notifications_undone: '(actor) where undone',
     // Tells whether a post has notified a user, because it must not notify them again in another way.
-    notifications_of_posts: `(place, recipient) where ${isAboutActorsPost}`,
+    notifications_of_posts: `(place, recipient) include (is_channel_reply) where ${isAboutActorsPost}`,
   },
   addedBy: {
     UserFollowed: ({ followeeId, originalTime }, { user, time }) =>
