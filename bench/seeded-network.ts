@@ -121,6 +121,6 @@ const userRows = `
     left join (select author as id, count(*) from written group by 1) posted using (id)`;
 
 const postRows = `
-  (id, author_id, place, created_at, text, sensitive, unlisted, closed, history, parent_unavailable, in_channel, in_open_channel, reply_count, repost_count, like_count, quote_count)
+  (id, author_id, place, created_at, text, sensitive, unlisted, closed, history, parent_unavailable, in_channel, in_open_channel, reply_count, thread_reply_count, repost_count, like_count, quote_count)
   select id, author, place, at, case when tagged then '#' else '' end || array_to_string(words, ' '),
-    false, false, false, false, false, false, false, 0, 0, 0, 0 from written`;
+    false, false, false, false, false, false, false, 0, 0, 0, 0, 0 from written`;

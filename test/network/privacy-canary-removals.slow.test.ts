@@ -107,6 +107,8 @@ test('the author finds the removed posts and the reason, also in the export', as
 test('a reader cannot tell a removed post from a deleted one, or a restored post from one that was never removed', async () => {
   const commits = await readAll(system.node.log);
   const wanted = requests.filter((request) => !processSpecific.test(request));
+  // The copy gets only the log, so it cannot know what the reactions have marked as read.
+  await system.services.database.query({ text: 'delete from starling.thread_read_marks' });
   const original = await walk(system.urls[0], fan.token, requests);
   expect(canariesIn(original.values())).toEqual(['canaryback', 'canaryinside']);
 

@@ -144,7 +144,7 @@ test("following a popular user does not scan that user's notifications, even wit
   await running[0]!.stop();
   const follow = (await log.commitAt(await writer.follow(2, 1)))!;
   const fill = (recipient: string, count: number) => `insert into ${live}.notifications
-    select ${recipient}, 'FOLLOW', id, id, -n, 0, false from generate_series(1, ${count}) n, lateral (select md5((n % 1000)::text)::uuid as id) actor`;
+    select ${recipient}, 'FOLLOW', id, id, -n, 0, false, false from generate_series(1, ${count}) n, lateral (select md5((n % 1000)::text)::uuid as id) actor`;
   await database.transaction({}, async (session) => {
     await session.query({
       text: `${fill('gen_random_uuid()', 10_000)}; analyze ${live}.notifications; ${fill(`'${writer.userId(1)}'`, 1_000)}`,
