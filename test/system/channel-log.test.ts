@@ -11,7 +11,7 @@ import { expectTiming } from '../support/timing.ts';
 import { eventually } from '../support/wait-for.ts';
 import { startWholeSystem } from '../support/whole-system.ts';
 
-const [memberCount, postsEach, membersAtOnce] = [1000, 10, 100];
+const [memberCount, postsEach, membersAtOnce] = [1000, 10, 50];
 const postCount = memberCount * postsEach;
 
 /** Creates a private channel in which `rogue` has removed every post and banned every member. */
