@@ -1,6 +1,7 @@
 import { limits } from '../../../config/limits.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
+import { followsThreadSince } from '../../content/thread-follows/queries.ts';
 import { threadOf } from '../../content/threads/rules.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import type { PostId } from '../../model/values/post-id.ts';
@@ -40,6 +41,8 @@ export function findThreadsWithUnreadReplies(db: Queryable, userId: UserId, chan
 export interface ThreadCounts {
   readonly threadId: PostId;
   readonly replyCount: number;
+  /** False spares most threads the much larger query for unread posts. */
+  readonly mayHaveUnread: boolean;
 }
 
 /**
@@ -52,7 +55,9 @@ export function findThreadCounts(db: Queryable, userId: UserId | null, posts: re
   return db.query<ThreadCounts>({
     name: 'thread-counts',
     text: `select thread.id as "threadId", coalesce(case when ${mayRead} then coalesce(first.thread_reply_count, ${counted})
-        else (select reply_count from ${live}.posts where id = wanted.id) end, 0)::int as "replyCount"
+        else (select reply_count from ${live}.posts where id = wanted.id) end, 0)::int as "replyCount",
+        (select channel_id from ${live}.posts where id = wanted.id) is not null or first.id is null
+          or ${followsThreadSince(viewer, 'thread.id')} is not null as "mayHaveUnread"
       from unnest($2::uuid[]) with ordinality as wanted (id, number) cross join lateral (select ${threadOf('wanted.id')} as id offset 0) thread
       left join lateral (select * from ${live}.posts where id = thread.id offset 0) first on true order by wanted.number`,
     values: [userId, plainArray(posts)],

@@ -24,13 +24,13 @@ export function getThreadCounts({ loaders, services, viewerId }: Context, { post
 
 export async function getUnreadInThread(context: Context, activity: ThreadActivity): Promise<UnreadInThread> {
   const { loaders, services, viewerId } = context;
-  if (viewerId === null) return { isFirstPostUnread: false, replyIds: [] };
+  const { threadId, mayHaveUnread } = await getThreadCounts(context, activity);
+  if (viewerId === null || !mayHaveUnread) return { isFirstPostUnread: false, replyIds: [] };
   const read = (threads: readonly PostId[]) =>
     oncePerKey(threads, async (distinct) => {
       const found = await findUnreadInThreads(services.database, viewerId, distinct);
       return omitMutedWords(services, viewerId, await services.mutedWords.rulesFor(viewerId), found);
     });
-  const { threadId } = await getThreadCounts(context, activity);
   const { postIds } = await loaders.once('unread in threads', () => new DataLoader(read, { cache: false })).load(threadId);
   return { isFirstPostUnread: postIds.includes(threadId), replyIds: postIds.filter((id) => id !== threadId).toReversed() };
 }
