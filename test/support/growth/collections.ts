@@ -122,6 +122,7 @@ export async function growCollections(site: Site, size: number): Promise<void> {
   await step((fan) => send('hermit', { type: 'BlockUser', otherId: idOf(fan) }));
 
   await growNotificationKinds(site, step);
+  await growFollowedThreads(site, step);
 
   const byStar = (postId: string | undefined) => ({ postId: postId!, authorId: idOf('star') });
   await step((fan) => post(fan, { inReplyTo: byStar(ids['post']) }));
@@ -152,7 +153,6 @@ export async function growCollections(site: Site, size: number): Promise<void> {
   );
   await step((fan) => send('reader', { type: 'LikePost', ...byStar(posts.get(fan)) }));
   await step((fan) => send('reader', { type: 'BookmarkPost', ...byStar(posts.get(fan)) }));
-  await growFollowedThreads(site, step);
   await growChannels(site, step);
   await growArchive(site, step);
   await floodChannel(site, step);
