@@ -18,7 +18,7 @@ const unfollowedThreads = readModelTable({
 const threadOfReply = `coalesce((select case when link.place = batch.place then link.thread_id end
   from schema.thread_links link where link.post_id = batch.thread_id), batch.thread_id)`;
 
-/** Who follows which thread, and since when. A row outlives the post that caused it, and the user's access to the thread. */
+/** The followers of each thread. A row remains if the post that caused it is deleted, or the user loses access to the thread. */
 const followedThreads = readModelTable({
   name: 'followed_threads',
   columns: {

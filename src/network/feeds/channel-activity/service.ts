@@ -55,7 +55,7 @@ export async function getLatestPost(context: Context, channelId: UserId): Promis
 }
 
 /** How many posts to read in order to find the newest one that the viewer's muted words leave. */
-export const examinedWith = (rules: Rules): number => (isEmpty(rules) ? 1 : limits.channelUnreadMax);
+const examinedWith = (rules: Rules): number => (isEmpty(rules) ? 1 : limits.channelUnreadMax);
 
 /** Calls `find` once for all the channels of a page. */
 function loadPosts(

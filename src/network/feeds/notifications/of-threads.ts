@@ -13,7 +13,7 @@ import type { Source } from './source.ts';
 import { isAlsoMention } from './stored.ts';
 import { wasNotifiedAt } from './table.ts';
 
-// A list has one notification for each followed thread. It stands at the position of the thread's latest reply, which an index can order,
+// A list has one notification for each followed thread. It is sorted by the position of the thread's latest reply, which is indexed,
 // and shows the latest reply that concerns the recipient. A reply that is their own, or is hidden from them, can therefore move it up, but
 // never makes it unread.
 //
@@ -35,7 +35,7 @@ const selectNewest = (upTo: string, condition: string): string => `
 const hasRead = (recipient: UserSql, reply: string): string => `(${isMarkedSql(recipient, `${reply}.place`)}
   or (select not ${isUnseen(`${reply}.place`)} from ${seenIn(recipient, 'thread.id', threadStart(recipient, 'thread.id', `${reply}.channel_id`))}))`;
 
-/** The row `event` is the reply. One that notifies in another way stands for its thread. */
+/** The row `event` is the reply. If it causes another kind of notification, that one replaces the thread's. */
 function notifiesOtherwise(recipient: UserSql): string {
   const asNewPost = `event.parent_author_id = event.actor and event.channel_id is null and exists (select from ${live}.follow_options where (follower, followee, option) = (${recipient}, event.actor, 'notify') and place < event.place)`;
   return `(${isAlsoMention(recipient)} or ${wasNotifiedAt(recipient, 'event.place', 'true')} or ${asNewPost}) is true`;
