@@ -188,3 +188,12 @@ test('reverting a manager removes the newcomers of their link', async () => {
   expect(await club.act(club.manager, 'revertChannelActions', `manager: "${club.ann.handle}" since: "${since}"`)).toBe('ok');
   await expect.poll(() => club.read(guest, 'viewerRole'), { timeout: 15_000 }).toBeNull();
 });
+
+test('a staff member’s link admits a limited number of newcomers, unless it has a higher limit of its own', async () => {
+  const created = await site.root.ask('mutation { createChannel(input: { name: "Choir", access: INVITATION }) { channel { id } } }');
+  async function signUpsOf(more: string): Promise<number> {
+    const input = `id: "${created.createChannel.channel.id}" allowSignUp: true ${more}`;
+    return (await site.root.ask(`mutation { it: createChannelLink(input: { ${input} }) { link { signUpsLeft } } }`)).it.link.signUpsLeft;
+  }
+  expect([await signUpsOf(''), await signUpsOf('uses: 300')]).toEqual([limits.linkSignUpsDefault, 300]);
+});
