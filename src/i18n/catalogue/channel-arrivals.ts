@@ -89,13 +89,13 @@ export const channelArrivalsTexts = {
     ja: 'このリンクでは登録できません。アカウントがない場合は、リンクを送った人にサイトへの招待を依頼してください。',
     ar: 'لا يمكنك إنشاء حساب بهذا الرابط. إذا لم يكن لديك حساب، فاطلب من مرسله دعوة إلى الموقع.',
   },
-  'channelLinks.noLimit': {
-    en: 'No limit',
-    de: 'Unbegrenzt',
-    es: 'Sin límite',
-    fr: 'Sans limite',
-    ja: '無制限',
-    ar: 'بلا حد',
+  'channelLinks.optional': {
+    en: 'Optional',
+    de: 'Optional',
+    es: 'Opcional',
+    fr: 'Facultatif',
+    ja: '任意',
+    ar: 'اختياري',
   },
   'channelLinks.usage': {
     en: 'Used: {used} · Expires: {time}',

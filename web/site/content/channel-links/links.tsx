@@ -26,7 +26,7 @@ export function LinksDialog({ channelId: id, onClose }: { readonly channelId: st
               <div class="registration-numbers">
                 <label class="field">
                   <span>{t('invitations.uses')}</span>
-                  <input class="input" name="uses" type="number" min={1} placeholder={t('channelLinks.noLimit')} />
+                  <input class="input" name="uses" type="number" min={1} placeholder={t('channelLinks.optional')} />
                 </label>
                 <label class="field">
                   <span>{t('invitations.days')}</span>
