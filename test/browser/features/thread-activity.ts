@@ -1,3 +1,4 @@
+import type { Request, Route } from 'playwright-core';
 import { beforeAll, expect, test } from 'vitest';
 import { tokenOf } from '../../support/lived-in/log-in.ts';
 import { addLatency } from '../../support/slow-network.ts';
@@ -102,8 +103,24 @@ export function threadActivity(stage: () => Stage): void {
     for (const window of windows) await post(window, 'The trip').getByRole('button', { name: 'Reply, 2' }).waitFor();
     await jonas.post('The early one', { inReplyTo: third.id });
     for (const window of windows) await post(window, 'The trip').getByRole('button', { name: 'Reply, 3' }).waitFor();
-    await link(windows[1]!, '3 new replies').click();
-    await link(windows[1]!, 'Channels').waitFor();
+  });
+
+  test('a thread opens at its first new reply, although the server does not know yet that its first post was read', async () => {
+    const { nina, channel, path, postMany, unreadIds } = await createCommittee();
+    const first = await marta.post('The trip', { channel });
+    const [route] = await postMany(12, 'Route', first.id);
+    const window = await open(nina, '/channels');
+    const isMark = (request: Request) => request.postData()?.includes('markPostsRead') ?? false;
+    const held: Route[] = [];
+    await window.route('**/graphql', (each) => (isMark(each.request()) ? void held.push(each) : each.fallback()));
+    await window.goto(stage().system.urls[0] + path);
+    await expect.poll(() => held.length, pollOptions).toBe(1);
+    await link(window, '12 new replies').click();
+    await expect.poll(() => isOnScreen(window, 'Route 3'), pollOptions).toBe(true);
+    await expect.poll(() => held.length, pollOptions).toBeGreaterThan(1);
+    for (const each of held) await each.fallback();
+    await expect.poll(unreadIds, pollOptions).not.toContain(route!.id);
+    expect(await unreadIds()).not.toContain(first.id);
   });
 
   test('a channel marks only the posts on screen, in one call, and then lists those that were not reached', async () => {

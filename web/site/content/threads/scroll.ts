@@ -2,6 +2,7 @@ import { useLayoutEffect } from 'preact/hooks';
 import { route } from '../../navigation/router.ts';
 import { isNewRoute } from '../../navigation/scroll.ts';
 import { useViewCache } from '../../navigation/use-view-cache.ts';
+import { readIds } from './reading.ts';
 import type { Line, Thread } from './thread.ts';
 
 /** The number of replies in each section of the virtualized list. */
@@ -31,7 +32,8 @@ export function useFirstNewReply(thread: Thread): void {
     if (visit.isSettled || !lines || state === 'loading') return;
     const activity = thread.activity.state.peek()?.threadActivity;
     const newIds = thread.activity.newIds.peek();
-    const isWanted = activity?.threadId === lines.focal.id && !activity.isUnread && newIds.size > 0 && scrollY === 0;
+    const isFirstPostRead = activity?.threadId === lines.focal.id && (!activity.isUnread || readIds.peek().has(activity.threadId));
+    const isWanted = isFirstPostRead && newIds.size > 0 && scrollY === 0;
     const at = isWanted ? lines.below.findIndex(({ id }) => newIds.has(id)) : -1;
     if (isWanted && at < 0 && state === 'more' && lines.below.length < searchedRepliesMax) return thread.more();
     visit.isSettled = true;
