@@ -17,6 +17,7 @@ import { expectTiming } from '../support/timing.ts';
 import { chooseSettings, readSettings } from '../support/user-settings.ts';
 import { eventually } from '../support/wait-for.ts';
 import { expectOnlyMembersRead, expectUpgradedChannel, useChannel } from './released-channel.ts';
+import { expectUpgradedConversation, startConversation } from './released-conversation.ts';
 
 // Runs the previous release and the current version in one cluster of real processes, while clients write, read their writes and subscribe.
 // Every node has all roles, so the gateways of each version use the actors of both. At the end, everything that the clients received is
@@ -86,6 +87,7 @@ test(
     await expectSharedServerApi(nodes[0], old);
     const channels = [await useChannel('new', current), await useChannel('old', old)];
     for (const channel of channels) for (const gateway of [current, old]) await expectOnlyMembersRead(gateway, channel);
+    const conversation = await startConversation(current, old);
     await expectSharedMigration('new', current, old);
     await expectSharedMigration('old', old, current);
     await replace(1, 'current');
@@ -95,6 +97,7 @@ test(
     await verify('released');
     await replace(2, 'current');
     for (const channel of channels) await expectUpgradedChannel(nodes[2].url, channel);
+    await expectUpgradedConversation(nodes[2].url, conversation);
 
     await load.finish();
     const { acknowledged, pushes } = await writeClientRecords([load], await tempDir('records'));
