@@ -108,6 +108,9 @@ describe.skipIf((await findBrowser()) === undefined).each(['en', 'ar'] as const)
       await button(accepting, t('push.enable')).click();
       await accepting.getByText(t('push.enabled')).waitFor();
       expect([await accepting.evaluate('asked'), await offer(accepting).count()]).toEqual([1, 0]);
+      await accepting.evaluate(`localStorage['starling:/:token'] = '"${ann.token}"'`);
+      await accepting.reload();
+      await offer(accepting).waitFor();
 
       const refusing = await open(manager, '/', withPermission('default', 'default'));
       await button(refusing, t('push.enable')).click();

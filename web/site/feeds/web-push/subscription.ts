@@ -48,7 +48,8 @@ export async function turnPushOff(): Promise<void> {
 /** Resubscribes on page load, because the browser's subscription, the language or the session may have changed. */
 export function renewPush(): Promise<void> {
   const choice = pushChoice.peek();
-  return choice?.token === token.peek() && Notification.permission === 'granted'
-    ? turnPushOn({ ...allKinds, ...choice.kinds })
-    : turnPushOff();
+  if (choice?.token === token.peek() && Notification.permission === 'granted') return turnPushOn({ ...allKinds, ...choice.kinds });
+  // Whoever logs in next has not decided against them.
+  if (choice) isPushDecided.value = false;
+  return turnPushOff();
 }
