@@ -11,6 +11,9 @@ import { mutate, mutateOnce } from '../../model/mutate.ts';
 import { channelLinksQuery, createChannelLinkMutation, revokeChannelLinkMutation } from './operations.generated.ts';
 import './channel-links.css';
 
+/** The server's limit. */
+const usesMax = 500;
+
 /** Lets a manager create, share and revoke the channel's invitation links. */
 export function LinksDialog({ channelId: id, onClose }: { readonly channelId: string; readonly onClose: () => void }) {
   const create = ({ days, uses }: FormValues) =>
@@ -26,7 +29,7 @@ export function LinksDialog({ channelId: id, onClose }: { readonly channelId: st
               <div class="registration-numbers">
                 <label class="field">
                   <span>{t('invitations.uses')}</span>
-                  <input class="input" name="uses" type="number" min={1} placeholder={t('channelLinks.optional')} />
+                  <input class="input" name="uses" type="number" min={1} max={usesMax} placeholder={t('channelLinks.optional')} />
                 </label>
                 <label class="field">
                   <span>{t('invitations.days')}</span>
