@@ -23,7 +23,17 @@ import { createLink } from './content/channel-links/links.ts';
  * `staff` is an operator, and may therefore see the name of an unlisted channel.
  */
 const allowedCanaries: Readonly<Record<string, readonly string[]>> = {
-  member: ['canaryearly', 'canaryown', 'canaryplain', 'canarypoll', 'canaryreply', 'canarythread', 'canarytitle', 'canaryunlisted'],
+  member: [
+    'canaryaside',
+    'canaryearly',
+    'canaryown',
+    'canaryplain',
+    'canarypoll',
+    'canaryreply',
+    'canarythread',
+    'canarytitle',
+    'canaryunlisted',
+  ],
   outsider: [],
   expelled: ['canaryown', 'canaryreason'],
   staff: ['canarytitle'],
@@ -136,6 +146,7 @@ async function writeSecrets(): Promise<void> {
   const question = await postSecret(ada, 'canarypoll', { channel, poll, visibility: 'PUBLIC' });
   await postSecret(fellow, 'canaryreply', { inReplyTo: own.id, visibility: 'PUBLIC' }, '@expelled');
   await postSecret(fellow, 'canarythread', { inReplyTo: early.id });
+  await postSecret(fellow, 'canaryaside', { inReplyTo: question.id });
   await postSecret(ada, 'canaryunlisted', { channel: unlisted }, '@outsider @staff');
   await act(fellow, 'vote', `id: "${question.id}", choices: [0]`);
   await act(ada, 'pinChannelPost', `id: "${plain.id}"`);
@@ -269,9 +280,15 @@ test('no Web Push notification or email carries a secret to an outsider', async 
   for (const reader of loggedIn()) {
     const { received } = devices.get(reader.handle)!;
     await eventually(() => JSON.stringify(received).includes('ending moth'), 'the device has the last post', 60_000);
-    expect.soft(leaksTo(reader, [['Web Push', JSON.stringify(received)]])).toEqual([]);
   }
-  expect(secretsIn(JSON.stringify(devices.get('member')!.received))).toEqual(expect.arrayContaining(['canaryplain', 'canarythread']));
+  const { database } = system.services;
+  await database.query({ text: 'update starling.pushes set due_at = now() where series is not null' });
+  await eventually(async () => (await database.query({ text: 'select from starling.pushes' })).length === 0, 'the reminders are sent');
+  for (const reader of loggedIn())
+    expect.soft(leaksTo(reader, [['Web Push', JSON.stringify(devices.get(reader.handle)!.received)]])).toEqual([]);
+  expect(secretsIn(JSON.stringify(devices.get('member')!.received))).toEqual(
+    expect.arrayContaining(['canaryplain', 'canarythread', 'canaryaside']),
+  );
 
   await sendDigests(system, smtp);
   const mailsTo = ({ handle }: UserClient) =>

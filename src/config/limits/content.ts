@@ -191,8 +191,6 @@ export const contentLimits = {
   digestDelayMs: 3_600_000,
   /** Mentions, conversations and posts in channels that one such email lists, of each kind. It links to the site for the rest. */
   digestItemsMax: 10,
-  /** Unread replies of one thread in a channel that one such email lists. */
-  digestRepliesPerThreadMax: 3,
   /** Channels with new posts that are searched for one such email. */
   digestChannelsMax: 100,
   /** Lifetime of an emailed password reset link. The text of the email also states it. */

@@ -32,7 +32,7 @@ type FeedsServices = TimelineServices &
 
 export function startFeeds(wiring: Wiring, earlier: Earlier): FeedsServices {
   const { engine, ports, config, stack } = wiring;
-  const { outbound, about, health, siteKey, numericIds } = earlier;
+  const { outbound, about, health, siteKey, numericIds, mutedWords } = earlier;
   const timelines = startTimelineServices(wiring, earlier);
   const readMarkers = createReadMarkers(ports.database, engine.logId);
   const readWatchers = new ReadWatchers(ports);
@@ -42,7 +42,7 @@ export function startFeeds(wiring: Wiring, earlier: Earlier): FeedsServices {
   const postStateWatchers = new PostStateWatchers(ports);
   stack.push('watchers of posts', () => postStateWatchers.close());
   const webPush = startWebPush(
-    { ...ports, outbound, about, health, siteKey, readMarkers, numericIds },
+    { ...ports, outbound, about, health, siteKey, readMarkers, numericIds, mutedWords },
     { internet: internetFor('push', config), privateOrigins: config.pushServices },
   );
   stack.push('Web Push', () => webPush.close());

@@ -1,27 +1,23 @@
 import { limits } from '../../../config/limits.ts';
-import type { LogId, UserId } from '../../../events/ids.ts';
+import type { UserId } from '../../../events/ids.ts';
 import { comparePositions, positionParameter, type Position } from '../../../events/position.ts';
 import type { Translate } from '../../../i18n/catalogue.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import { findChannels } from '../../content/channels/queries.ts';
-import { findPosts } from '../../content/posts/queries.ts';
-import type { MutedWords } from '../../graph/filters/muted-words.ts';
-import { findNotificationWarning, findRules } from '../../graph/filters/queries.ts';
+import { findNotificationWarning } from '../../graph/filters/queries.ts';
 import { selectHiddenRepostersAndChannels } from '../../graph/follow-options/queries.ts';
 import type { PostRow } from '../../model/rows/post-row.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import { isChannel } from '../../model/values/channel.ts';
 import { isInChannel } from '../../visibility/timelines-sql.ts';
-import { omitMutedWords } from '../channel-activity/muted-words.ts';
-import { findUnreadPosts } from '../channel-activity/queries.ts';
-import { findThreadsWithUnreadReplies } from '../channel-activity/thread-queries.ts';
-import { notificationBody, type Reads } from '../web-push/message.ts';
+import { findHighlights, type HighlightPorts } from '../channel-activity/highlights.ts';
+import { notificationBody, postPath, type Reads } from '../web-push/message.ts';
 import { toPostItem, type Digest, type MissedItem } from './missed.ts';
 
 // Extending a digest's range for each post would cost a write per member. An email instead covers a user's channels from their last email
 // until the moment at which it is built.
 
-type Ports = Reads & { readonly logId: LogId; readonly mutedWords: Pick<MutedWords, 'match'> };
+type Ports = Reads & HighlightPorts;
 
 /** Returns the unread posts and replies up to `upTo` that `listed` does not have. One item beyond the limit shows that there are more. */
 export async function findMissedChannelPosts(
@@ -32,10 +28,10 @@ export async function findMissedChannelPosts(
   t: Translate,
 ): Promise<MissedItem[]> {
   const { database, numericIds } = ports;
-  const pathOf = ({ author, position }: PostRow) => `@${author.handle}/${numericIds.format(position)}`;
-  const unread = (await findUnreadSinceLastEmail(ports, digest))
-    .filter((post) => comparePositions(post.position, upTo) <= 0 && !listed.some(({ path }) => path === pathOf(post)))
-    .toSorted((one, other) => comparePositions(other.position, one.position));
+  const pathOf = (post: PostRow) => postPath(numericIds, post);
+  const unread = (await findUnreadSinceLastEmail(ports, digest)).filter(
+    (post) => comparePositions(post.position, upTo) <= 0 && !listed.some(({ path }) => path === pathOf(post)),
+  );
   const posts = takeTurns(unread).slice(0, limits.digestItemsMax + 1);
   const channelIds = posts.map(({ channel }) => channel!.id);
   const channels = await findChannels(database, channelIds);
@@ -61,8 +57,7 @@ function takeTurns(posts: readonly PostRow[]): PostRow[] {
 }
 
 async function findUnreadSinceLastEmail(ports: Ports, { userId, firstPlace }: Digest): Promise<PostRow[]> {
-  const { database, logId } = ports;
-  const [scope] = await database.query<{ after: number; channels: UserId[] }>({
+  const [scope] = await ports.database.query<{ after: number; channels: UserId[] }>({
     text: `select after::float8, array(select followee::text from ${live}.follows member
         where follower = $1 and ${isChannel('followee')} and followee not in (${selectHiddenRepostersAndChannels('$1')})
           and exists (select from ${live}.posts where ${isInChannel('member.followee')} and place > after offset 0)
@@ -71,14 +66,7 @@ async function findUnreadSinceLastEmail(ports: Ports, { userId, firstPlace }: Di
         from ${live}.digest_subscribers where user_id = $1 and includes_channels) subscriber`,
     values: [userId, firstPlace - 1],
   });
-  if (scope === undefined) return [];
-  const unread = await findUnreadPosts(database, userId, scope.channels, scope.after);
-  const threads = await findThreadsWithUnreadReplies(database, userId, scope.channels, limits.threadRepliesExaminedMax, scope.after);
-  // A discussion is easier to follow from where the member left it.
-  const replies = threads.map(({ postIds }) => ({ postIds: postIds.slice(-limits.digestRepliesPerThreadMax) }));
-  const shown = await omitMutedWords(ports, userId, await findRules(database, userId), [...unread, ...replies]);
-  const lookups = shown.flatMap(({ postIds }) => postIds.map((id) => ({ id, viewer: userId })));
-  return (await findPosts(database, logId, lookups)).filter((post) => post !== null);
+  return scope ? findHighlights(ports, userId, scope.channels, scope.after) : [];
 }
 
 /** Keeps the user's next email from repeating the posts up to this position. */

@@ -81,6 +81,8 @@ export interface Notification {
   readonly thread?: ThreadNotice;
   /** It is listed but alerts no device: an invitation from a stranger, or a restoration, post or reply that closely follows another. */
   readonly isQuiet?: boolean;
+  /** The thread or channel in whose series of unread posts it can take part. Lists omit it. */
+  readonly seriesId?: string | null;
   readonly createdAt: number;
   readonly position: Position;
 }

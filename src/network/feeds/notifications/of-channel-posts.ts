@@ -22,11 +22,14 @@ export const plainNewPostSource: Source = {
 const hasRead = (recipient: UserSql, post: string, start: string): string =>
   `(${isMarkedSql(recipient, `${post}.place`)} or (select not ${isUnseen(`${post}.place`)} from ${seenIn(recipient, `${post}.id`, start)}))`;
 
-/** A condition on the row `post`. A manager's post is never quiet, and does not count as part of a series. */
+/** A manager's post is never quiet, and does not count as part of a series. */
+const isByMember = `not ${managesChannelOf('post.author_id', 'post')}`;
+
+/** A condition on the row `post`. */
 function isQuiet(recipient: UserSql): string {
   const notifiedSince = `(select place from ${live}.follow_options where (follower, followee, option) = (${recipient}, post.channel_id, 'notify'))`;
   const start = `greatest(${channelReadUpTo(recipient, 'post.channel_id')}, ${readMarkerSql(recipient)}, ${notifiedSince})`;
-  return `not ${managesChannelOf('post.author_id', 'post')} and (
+  return `${isByMember} and (
     with recent as (
       select earlier.created_at, earlier.place, earlier.author_id = ${recipient} or ${hasRead(recipient, 'earlier', '0')} as is_read
       from (select * from ${live}.posts where ${isInChannel('post.channel_id')} and in_reply_to is null
@@ -36,21 +39,23 @@ function isQuiet(recipient: UserSql): string {
       select min(created_at) as first, max(created_at) as last from recent where place > all(select place from recent where is_read)) unread)`;
 }
 
-function withReadState(quiet: (recipient: UserSql) => string): Source {
+function withReadState(seriesFields: (recipient: UserSql) => string): Source {
   return {
     ...newPostSource,
     hasRows: (scope) => `${groupsThreads(scope.filter)} and ${newPostSource.hasRows(scope)}`,
     details(scope) {
       const { recipient } = scope;
       const isRead = hasRead(recipient, 'post', channelReadUpTo(recipient, 'post.channel_id'));
-      const state = `case when post.channel_id is not null then jsonb_build_object('isRead', ${isRead}, 'isQuiet', (${quiet(recipient)}) is true) end`;
+      const state = `case when post.channel_id is not null then jsonb_build_object(${seriesFields(recipient)} 'isRead', ${isRead}) end`;
       return `(coalesce(${newPostSource.details!(scope)}::jsonb, '{}') || coalesce(${ofPost(state)}, '{}'))::json`;
     },
   };
 }
 
 /** For lists. */
-export const channelPostSource = withReadState(() => 'false');
+export const channelPostSource = withReadState(() => '');
 
 /** For one post. */
-export const singleChannelPostSource = withReadState(isQuiet);
+export const singleChannelPostSource = withReadState(
+  (recipient) => `'isQuiet', (${isQuiet(recipient)}) is true, 'seriesId', case when ${isByMember} then post.channel_id end,`,
+);

@@ -45,11 +45,11 @@ function notifiesOtherwise(recipient: UserSql): string {
  * `threads` selects `id`, `since` and `place`. `shown` selects the reply for the row `thread`. A thread without one keeps its row, because a
  * source must fill its batch.
  */
-function selectNotifications(recipient: UserSql, threads: string, shown: string, isQuiet = 'false'): string {
+function selectNotifications(recipient: UserSql, threads: string, shown: string, seriesFields = ''): string {
   return `select thread.place, 'THREAD'::text as kind, reply.author_id as actor, reply.id as post_id, reply.created_at as notified_at,
       reply.id is not null and (select not ${notifiesOtherwise(recipient)}
         from (select reply.id as post_id, reply.author_id as actor, reply.place, reply.parent_author_id, reply.channel_id) event) as is_shown,
-      case when reply.id is not null then json_build_object('isQuiet', ${isQuiet}, 'isRead', ${hasRead(recipient, 'reply')},
+      case when reply.id is not null then json_build_object(${seriesFields} 'isRead', ${hasRead(recipient, 'reply')},
         'thread', json_build_object('id', thread.id, 'place', reply.place::text)) end as about
     from ${threads} thread left join lateral (select * from (${shown}) reply where not ${hasMutedThread(recipient, 'thread.id')} offset 0) reply on true`;
 }
@@ -92,7 +92,7 @@ export const threadReplySource: Source = {
       recipient,
       threads,
       `select * from ${live}.posts where id = thread.post_id and ${isFromOthers(recipient)}`,
-      isQuiet,
+      `'isQuiet', ${isQuiet}, 'seriesId', thread.id,`,
     );
   },
 };

@@ -1,20 +1,12 @@
 import { positionParameter, type Position } from '../../../events/position.ts';
 import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
-import { pushTtlSeconds, hasSubscriptions } from './queue.ts';
+import { pushTtlSeconds, hasDevice, hasSubscriptions } from './queue.ts';
 import { limits } from '../../../config/limits.ts';
 import { turnsOnNotifications } from '../../graph/follow-options/events.ts';
 import type { CreateSteps } from '../../model/jobs/log-consumer.ts';
 import type { JobServices } from '../../model/jobs/job.ts';
-import { findNotifications } from '../notifications/queries.ts';
-import {
-  causesIn,
-  findRecipients,
-  needsReadModel,
-  notifiesThread,
-  type Candidate,
-  type Cause,
-  type Reason,
-} from '../notifications/recipients.ts';
+import { causesIn, findRecipients, needsReadModel, notifiesThread, type Cause, type Reason } from '../notifications/recipients.ts';
+import { channelOf, planReminders, saveReminders, type Plan } from './reminders/collect.ts';
 
 /** The checkpoint does not advance while there are no subscriptions, so the first subscription moves it to the end of the log. */
 export async function beginCollecting(database: Queryable, tail: Position | undefined): Promise<void> {
@@ -43,14 +35,8 @@ const devicesByReason: Readonly<Record<Reason, 'all' | 'apps' | 'channels' | 'th
   thread: 'threads',
 };
 
-/** Keeps each statement short. */
-const followersAtOnce = 500;
-
-const hasDevice = (user: string): string =>
-  `exists (select from starling.sessions join starling.push_subscriptions using (token_hash) where sessions.user_id = ${user})`;
-
 /** Queues a notification for each device that a new event may concern. */
-export const steps: CreateSteps<readonly Candidate[]> = (services) => {
+export const steps: CreateSteps<Plan> = (services) => {
   const { log, database, clock, webPush } = services;
   return {
     // Most recipients follow from the events alone, and `waitForRecipients` waits for the rest.
@@ -62,12 +48,12 @@ export const steps: CreateSteps<readonly Candidate[]> = (services) => {
         .map((cause) => ({ ...cause, groupThreads: true }));
       await waitForRecipients(services, causes);
       const candidates = await findRecipients(services, causes, { where: hasDevice });
-      return omitQuietThreads(
-        services,
-        candidates.filter(({ reason }) => devicesByReason[reason] !== 'none'),
-      );
+      const wanted = candidates.filter(({ reason }) => devicesByReason[reason] !== 'none');
+      return planReminders(services, causes, wanted);
     },
-    async save(db, candidates) {
+    async save(db, plan) {
+      await saveReminders(db, plan);
+      const { candidates } = plan;
       if (candidates.length === 0) return;
       await db.query({
         name: 'collect-pushes',
@@ -84,32 +70,23 @@ export const steps: CreateSteps<readonly Candidate[]> = (services) => {
         ],
       });
     },
-    onSaved(candidates) {
+    onSaved({ candidates }) {
       if (candidates.length > 0) webPush.wake();
     },
   };
 };
 
-/** Most replies in a busy thread alert nobody, and would only fill the queue. */
-async function omitQuietThreads({ database, log }: JobServices, candidates: readonly Candidate[]): Promise<Candidate[]> {
-  const quiet = new Set<Candidate>();
-  const followers = candidates.filter(({ reason }) => reason === 'thread');
-  for (let start = 0; start < followers.length; start += followersAtOnce) {
-    const part = followers.slice(start, start + followersAtOnce);
-    const keys = part.map(({ recipient, cause }) => ({ recipient, position: cause.position, groupThreads: true }));
-    const { notifications } = await findNotifications(database, log.id, keys);
-    for (const [index, found] of notifications.entries()) if (found === null || found.isQuiet) quiet.add(part[index]!);
-  }
-  return candidates.filter((candidate) => !quiet.has(candidate));
-}
-
 /**
- * For a post that is not a reply, the read model only needs the requests to be notified. It must have each of them before the checkpoint
- * passes it.
+ * For a post that is neither a reply nor in a channel, the read model only needs the requests to be notified. It must have each of them
+ * before the checkpoint passes it.
  */
 async function waitForRecipients({ caughtUp }: JobServices, causes: readonly Cause[]): Promise<void> {
   const last = causes.findLast(
-    (cause) => turnsOnNotifications(cause.event) || notifiesThread(cause) || (cause.event.type !== 'PostCreated' && needsReadModel(cause)),
+    (cause) =>
+      turnsOnNotifications(cause.event) ||
+      notifiesThread(cause) ||
+      channelOf(cause) !== undefined ||
+      (cause.event.type !== 'PostCreated' && needsReadModel(cause)),
   );
   if (last && !(await caughtUp.waitFor(['network'], last.position, limits.caughtUpTimeoutMs, true)))
     throw new Error('the read model is behind');

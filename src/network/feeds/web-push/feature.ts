@@ -1,12 +1,12 @@
 import type { Feature } from '../../model/feature.ts';
-import { webPushTables } from './tables.ts';
+import { pushReminderColumn, webPushTables } from './tables.ts';
 import type { WebPush } from './web-push.ts';
 import { keepRows } from '../../model/declarations/recovery.ts';
 import { retryWait } from '../../model/declarations/state-table.ts';
 
 export const webPushFeature: Feature = {
   state: {
-    migrations: [webPushTables],
+    migrations: [webPushTables, pushReminderColumn],
     tables: [
       {
         name: 'starling.push_keys',

@@ -34,7 +34,7 @@ const [titleCodePointsMax, bodyCodePointsMax] = [120, 300];
  */
 export async function buildPushMessage(
   { database, readMarkers, numericIds }: Reads,
-  key: { readonly recipient: UserId; readonly position: Position },
+  { isReminder, ...key }: { readonly recipient: UserId; readonly position: Position; readonly isReminder: boolean },
   { mentions, answers, channels, threads }: Pick<Subscription, 'mentions' | 'answers' | 'channels' | 'threads'>,
   t: Translate,
 ): Promise<PushMessage | undefined> {
@@ -61,13 +61,31 @@ export async function buildPushMessage(
   if (!notification?.postId || notification.kind === 'POST_RESTORED') return undefined;
   const { kind } = notification;
   if (kind !== 'POST' && !(kind === 'MENTION' || kind === 'QUOTE' ? mentions : answers)) return undefined;
-  if (threads && (kind === 'THREAD' || kind === 'POST') && (notification.isQuiet || !isUnread(notification))) return undefined;
+  const isHeldBack = notification.isQuiet && !isReminder;
+  if (threads && (kind === 'THREAD' || kind === 'POST') && (isHeldBack || !isUnread(notification))) return undefined;
   const described = await describePostNotification({ database, numericIds }, notification, t);
   if (described === undefined) return undefined;
   const { post, ...message } = described;
   const [thread = post.id] = await findThreadIds(database, [post.id]);
-  return { ...message, tag: thread, unread: await countUnread() };
+  let { path } = message;
+  if (kind === 'THREAD') path = await findThreadPath({ database, numericIds }, recipient, post);
+  else if (isReminder && post.channel) path = `channels/${post.channel.id}`;
+  return { ...message, path, tag: thread, unread: await countUnread() };
 }
+
+/** The page of the first post opens at the first new reply. That of a reply would hide the others. */
+export async function findThreadPath(
+  { database, numericIds }: Pick<Reads, 'database' | 'numericIds'>,
+  viewer: UserId,
+  reply: PostRow,
+): Promise<string> {
+  const [id = reply.id] = await findThreadIds(database, [reply.id]);
+  const [first] = await findPosts(database, reply.position.logId, [{ id, viewer }]);
+  return postPath(numericIds, first ?? reply);
+}
+
+export const postPath = (numericIds: NumericIds, { author, position }: PostRow): string =>
+  `@${author.handle}/${numericIds.format(position)}`;
 
 /** The text for Web Push and email about a mention, a reply, a quote or a new post. Undefined if the post is no longer visible. */
 export async function describePostNotification(
@@ -77,14 +95,14 @@ export async function describePostNotification(
 ): Promise<(Pick<PushMessage, 'title' | 'body' | 'path'> & { readonly post: PostRow }) | undefined> {
   const [post] = await findPosts(database, position.logId, [{ id: postId!, viewer: recipient }]);
   if (!post) return undefined;
-  const { name, handle } = post.author;
+  const { name } = post.author;
   const channel = kind === 'THREAD' && post.channel && (await findChannels(database, [post.channel.id])).get(post.channel.id);
   return {
     title: channel
       ? t('digest.channelReply', { name, channel: channel.name })
       : t(kind in titles ? titles[kind as keyof typeof titles] : 'push.reply', { name }),
     body: notificationBody(post, await findNotificationWarning(database, recipient, post), t),
-    path: `@${handle}/${numericIds.format(post.position)}`,
+    path: postPath(numericIds, post),
     post,
   };
 }

@@ -18,16 +18,21 @@ export interface QueuedPush {
   readonly subscription: Subscription;
   readonly place: string | null;
   readonly messages: Readonly<Record<Language, PushMessage>> | null;
+  /** Set for a reminder. */
+  readonly series: string | null;
 }
 
 const hasSessionEnded = `(${isRevoked} or sessions.expires_at <= extract(epoch from now()) * 1000)`;
 const isExpired = `job.created_at < now() - interval '${pushTtlSeconds} seconds'`;
 
+export const hasDevice = (user: string): string =>
+  `exists (select from starling.sessions join starling.push_subscriptions using (token_hash) where sessions.user_id = ${user})`;
+
 export const pushQueue: QueueDefinition = {
   name: 'push',
   table: 'starling.pushes',
   joins: 'join starling.push_subscriptions using (token_hash) join starling.sessions using (token_hash)',
-  columns: 'token_hash as "tokenHash", user_id as "userId", subscription, job.place, messages',
+  columns: 'token_hash as "tokenHash", user_id as "userId", subscription, job.place, messages, series',
   deliverable: `not ${isExpired} and not ${hasSessionEnded}`,
   // Backoff applies per subscription, not per host: services throttle single devices, and one user must not be able to pause a service for
   // everyone.

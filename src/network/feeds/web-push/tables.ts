@@ -31,3 +31,12 @@ create table if not exists starling.pushes (
 create index if not exists pushes_by_time on starling.pushes (due_at, id);
 create index if not exists pushes_of_session on starling.pushes (token_hash);`,
 };
+
+export const pushReminderColumn: StateTableSql = {
+  name: 'Web Push reminders',
+  schema: 'starling',
+  sql: `
+-- Set for a reminder, which waits until it is due. See reminders/collect.ts.
+alter table starling.pushes add column if not exists series text;
+create unique index if not exists pushes_of_series on starling.pushes (token_hash, series) where series is not null and attempts = 0;`,
+};

@@ -14,6 +14,9 @@ import { buildDirectMessagePush } from '../../messaging/direct-messages/push.ts'
 import { buildPushMessage, buildBrowserPayload, type Reads } from './message.ts';
 import { createOutcomeHandler, type OutcomePorts } from './outcomes.ts';
 import { cleanUp, enqueue, pushQueue, pushTimeoutMs, hasSubscriptions, type QueuedPush } from './queue.ts';
+import { buildOtherThreadsMessage } from './reminders/message.ts';
+import { concernsOtherThreads } from './reminders/other-threads.ts';
+import type { HighlightPorts } from '../channel-activity/highlights.ts';
 import type { PushSender } from './send.ts';
 import { readKeys } from './keys.ts';
 import type { PushNotifier } from '../../model/ports/push-notifier.ts';
@@ -33,7 +36,8 @@ export interface WebPush extends PushNotifier {
   close(): Promise<void>;
 }
 
-interface Ports extends Pick<Reads, 'readMarkers' | 'numericIds'>, OutcomePorts, Pick<GatewayServices, 'caughtUp'> {
+interface Ports
+  extends Pick<Reads, 'readMarkers' | 'numericIds'>, Pick<HighlightPorts, 'mutedWords'>, OutcomePorts, Pick<GatewayServices, 'caughtUp'> {
   readonly siteKey: SiteKey | undefined;
   readonly log: EventLog;
   readonly about: AboutSite;
@@ -78,7 +82,7 @@ export function startWebPush(ports: Ports, destinations: Destinations): WebPush 
 
   /** Returns undefined if the recipient should no longer be notified. */
   async function render(push: QueuedPush, position: Position | undefined): Promise<string | undefined> {
-    const { subscription, userId: recipient, tokenHash } = push;
+    const { subscription, userId: recipient, tokenHash, series } = push;
     const { language } = subscription;
     if (position === undefined) return push.messages?.[language] && buildBrowserPayload(push.messages[language], language);
     const t = (await import('../../../i18n/catalogue.ts')).translatorOf(language);
@@ -86,7 +90,12 @@ export function startWebPush(ports: Ports, destinations: Destinations): WebPush 
       const accessToken = openAccessToken(ports.siteKey, tokenHash.toString('base64url'), subscription.app.sealedToken);
       return buildAppPayload(ports, { recipient, position }, subscription, t, accessToken);
     }
-    let message = await buildPushMessage(ports, { recipient, position }, subscription, t);
+    if (series !== null && concernsOtherThreads(series)) {
+      const reminder =
+        subscription.answers && (await buildOtherThreadsMessage({ ...ports, logId: log.id }, { recipient, position, series }, t));
+      return reminder ? buildBrowserPayload(reminder, language) : undefined;
+    }
+    let message = await buildPushMessage(ports, { recipient, position, isReminder: series !== null }, subscription, t);
     if (subscription.messages) message ??= await buildDirectMessagePush(database, recipient, position, t);
     return message && buildBrowserPayload(message, language);
   }

@@ -7,6 +7,7 @@ import { readNotificationPage } from '../../../support/product.ts';
 import { startPushService } from '../../../support/push-service.ts';
 import { serverKey } from '../../../support/server-api.ts';
 import { eventually } from '../../../support/wait-for.ts';
+import { watchPushes } from '../../feeds/web-push/watch-pushes.ts';
 import { notificationsOf, useClubSite } from '../channels/club-site.ts';
 
 const pushService = await startPushService();
@@ -33,21 +34,7 @@ async function listOf(user: Member): Promise<string[]> {
   return edges.map(describe);
 }
 
-/** Returns a function that lists the bodies of the pushes since its last call. */
-async function subscribeDevice(user: Member, more: object) {
-  const device = pushService.newDevice((await user.ask('{ webPushKey }')).webPushKey);
-  const input = { ...device.subscription, mentions: true, answers: true, ...more };
-  await user.ask('mutation ($input: WebPushInput!) { subscribeWebPush(input: $input) { __typename } }', { input });
-  const other = await join();
-  return async (): Promise<string[]> => {
-    await other.post(`The end @${user.handle}`);
-    await eventually(() => JSON.stringify(device.received).includes('The end'), 'the last push arrives');
-    return device.received
-      .splice(0)
-      .slice(0, -1)
-      .map(({ body }) => body);
-  };
-}
+const subscribeDevice = async (user: Member, more: object) => (await watchPushes(pushService, user, await join(), more)).bodies;
 
 test('writing in a thread of a channel follows it, until one step stops that', { tags: 'journey' }, async () => {
   const { manager, ann, ben, post } = await openClub('INVITATION');
@@ -77,48 +64,6 @@ test('fifty replies make one entry and one push, and the next push waits until t
   await markRead(ann, last);
   await reply(ben, 'later', thread);
   expect([await devices[0]!(), await devices[1]!()]).toEqual([[], ['later']]);
-});
-
-async function backdate(ms: number, ...posts: Post[]): Promise<void> {
-  const text = `update ${live}.posts set created_at = created_at - $1 where id = any($2::uuid[])`;
-  await site.system.services.database.query({ text, values: [ms, `{${posts.map(({ id }) => id).join()}}`] });
-}
-
-test('a series of unread replies reminds ever more rarely, but never stops', async () => {
-  const { ann, ben, post } = await openClub('INVITATION');
-  const thread = await post(ann, 'thread');
-  const pushes = await subscribeDevice(ann, { threads: true });
-  const replies: Post[] = [];
-  const alerted: number[] = [];
-  let now = 0;
-  for (const minute of [0, 10, 20, 50, 70, 200, 250, 700, 730, 1_400, 1_450]) {
-    await backdate((minute - now) * 60_000, ...replies);
-    now = minute;
-    replies.push(await reply(ben, `${minute}`, thread));
-    alerted.push(...(await pushes()).map(Number));
-  }
-  expect(alerted).toEqual([0, 20, 70, 250, 730, 1_450]);
-});
-
-test('a busy channel alerts once and its managers always, and reading a post reads its notification', async () => {
-  const { manager, ann, ben, post } = await openClub('INVITATION');
-  const [pushes, olderPushes] = [await subscribeDevice(ann, { threads: true }), await subscribeDevice(manager, {})];
-  const posts = [await post(ben, 'one'), await post(ben, 'two'), await post(manager, 'news'), await post(ben, 'three')];
-  expect([await pushes(), await olderPushes()]).toEqual([
-    ['one', 'news'],
-    ['one', 'two', 'three'],
-  ]);
-  await backdate(limits.firstReminderMs, ...posts);
-  const four = await post(ben, 'four');
-  expect(await pushes()).toEqual(['four']);
-
-  await act(ann, 'like', four);
-  await post(ben, 'five');
-  expect(await pushes()).toEqual(['five']);
-  const counts = '{ older: unreadNotifications(kinds: [POST]) newer: unreadNotifications(kinds: [POST, THREAD]) }';
-  expect(await ann.ask(counts)).toEqual({ older: 6, newer: 5 });
-  await ann.ask('mutation { markAllChannelsRead { __typename } }');
-  expect(await ann.ask(counts)).toEqual({ older: 6, newer: 0 });
 });
 
 test('clients that do not ask for threads get what they always got', async () => {

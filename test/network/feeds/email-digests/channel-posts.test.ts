@@ -50,7 +50,7 @@ test('emails each unread thread once, to the members who asked for it', async ()
   expect(quotesIn(await deliver(ben))).toEqual([[`@${ben.handle} four`]]);
 });
 
-test('emails the first unread replies of a thread, and one reply to a member who only follows it', async () => {
+test('emails the unread replies of a thread in order, and one reply to a member who only follows it', async () => {
   const { manager, ann, ben, post } = await openClub('INVITATION');
   const thread = await post(ben, 'agenda');
   await subscribe(ann);
@@ -59,16 +59,29 @@ test('emails the first unread replies of a thread, and one reply to a member who
   await ann.act('like', `id: "${read.id}"`);
   for (const text of ['We vote tonight', 'two', 'three', 'four', 'five']) await manager.post(text, { inReplyTo: thread.id });
   const mails = await deliver(ann);
-  expect(quotesIn(mails)).toEqual([['three', 'two', 'We vote tonight']]);
+  expect(quotesIn(mails)).toEqual([['We vote tonight', 'two', 'three', 'four', 'five']]);
   expect(mails[0]!.text).toContain(`${manager.handle} replied in the channel “The <Committee>”`);
   expect(quotesIn(await deliver(ben))).toEqual([['five']]);
 });
 
+test('chat does not crowd out what a manager wrote, and an email that leaves replies out says so', async () => {
+  const { manager, ann, ben, post } = await openClub('INVITATION');
+  const thread = await post(ben, 'agenda');
+  await subscribe(ann);
+  await post(manager, 'The fees');
+  for (let count = 0; count <= limits.digestItemsMax; count += 1) await ben.post(`chat ${count}`, { inReplyTo: thread.id });
+  await manager.post('We vote now', { inReplyTo: thread.id });
+  await post(ben, 'Coffee?');
+  const mails = await deliver(ann);
+  expect(quotesIn(mails)[0]!.slice(0, 5)).toEqual(['We vote now', 'The fees', 'Coffee?', 'chat 0', 'chat 1']);
+  expect(mails[0]!.text).toContain('There is more');
+});
+
 test('a busy channel does not crowd out the others', async () => {
-  const [{ manager, ann, post }, busy] = [await openClub('INVITATION'), await openClub('OPEN')];
+  const [{ ann, ben, post }, busy] = [await openClub('INVITATION'), await openClub('OPEN')];
   await busy.act(ann, 'joinChannel');
   await subscribe(ann);
-  await post(manager, 'The meeting has moved');
+  await post(ben, 'The meeting has moved');
   for (let count = 0; count <= limits.digestItemsMax; count += 1) await busy.post(busy.ben, 'chat');
   expect(quotesIn(await deliver(ann))[0]!.slice(0, 3)).toEqual(['chat', 'The meeting has moved', 'chat']);
 });
