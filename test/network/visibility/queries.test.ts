@@ -50,6 +50,7 @@ const exemptions = {
   'feeds/timelines/log/queries.ts': 'the index and subscriptions apply policy.ts',
   'feeds/timelines/memory/load.ts': 'pages from memory apply policy.ts',
   'feeds/trends/ranking.ts': 'counts only public posts, which are then checked for each viewer',
+  'feeds/web-push/reminders/message.ts': 'selects candidates, which are then read as the recipient’s notifications',
   'feeds/web-push/reminders/other-threads.ts': 'finds whom to remind; the reply is then chosen among those that are unread for them',
   'graph/filters/queries.ts': 'compares the author with the viewer, and returns no post',
   'model/rows/entry-row.ts': 'the rows of entries that a list has already selected',

@@ -19,19 +19,25 @@ export interface HighlightPorts {
   readonly mutedWords: Pick<MutedWords, 'match'>;
 }
 
+interface Scope {
+  readonly channels: readonly UserId[];
+  /** A packed position. */
+  readonly after: number;
+  readonly perThread: number;
+}
+
 /**
- * The unread posts and replies after a packed position, for a message that has room for only a few. Those of managers come first. Then the
+ * The unread posts and replies, for a message that has room for only a few. Those of managers come first. Then the
  * threads take turns, newest first, and each continues from where the member left it.
  */
-export async function findHighlights(ports: HighlightPorts, user: UserId, channels: readonly UserId[], after: number): Promise<PostRow[]> {
+export async function findHighlights(ports: HighlightPorts, user: UserId, { channels, after, perThread }: Scope): Promise<PostRow[]> {
   const { database, logId } = ports;
   const firstPosts = (await findUnreadPosts(database, user, channels, after)).flatMap(({ postIds }) => postIds.map((id) => [id]));
   const threads = await findThreadsWithUnreadReplies(database, user, channels, limits.threadRepliesExaminedMax, after);
   const lists = [...firstPosts, ...threads.map(({ postIds }) => postIds.toReversed())];
   const byManagers = await findPostsOfManagers(database, lists.flat());
   const managersFirst = (one: PostId, other: PostId) => Number(byManagers.has(other)) - Number(byManagers.has(one));
-  // One more than an email lists shows that there are more.
-  const shortened = lists.map((ids) => ({ postIds: ids.toSorted(managersFirst).slice(0, limits.digestItemsMax + 1) }));
+  const shortened = lists.map((ids) => ({ postIds: ids.toSorted(managersFirst).slice(0, perThread) }));
   const shown = await omitMutedWords(ports, user, await findRules(database, user), shortened);
   const turns = new Map(shown.flatMap(({ postIds }) => postIds.map((id, turn) => [id, turn] as const)));
   const lookups = [...turns.keys()].map((id) => ({ id, viewer: user }));

@@ -3,15 +3,13 @@ import type { UserId } from '../../../events/ids.ts';
 import { comparePositions, positionParameter, type Position } from '../../../events/position.ts';
 import type { Translate } from '../../../i18n/catalogue.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
-import { findChannels } from '../../content/channels/queries.ts';
-import { findNotificationWarning } from '../../graph/filters/queries.ts';
 import { selectHiddenRepostersAndChannels } from '../../graph/follow-options/queries.ts';
 import type { PostRow } from '../../model/rows/post-row.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import { isChannel } from '../../model/values/channel.ts';
 import { isInChannel } from '../../visibility/timelines-sql.ts';
 import { findHighlights, type HighlightPorts } from '../channel-activity/highlights.ts';
-import { notificationBody, postPath, type Reads } from '../web-push/message.ts';
+import { describeNews, postPath, type Reads } from '../web-push/message.ts';
 import { toPostItem, type Digest, type MissedItem } from './missed.ts';
 
 // Extending a digest's range for each post would cost a write per member. An email instead covers a user's channels from their last email
@@ -33,15 +31,8 @@ export async function findMissedChannelPosts(
     (post) => comparePositions(post.position, upTo) <= 0 && !listed.some(({ path }) => path === pathOf(post)),
   );
   const posts = takeTurns(unread).slice(0, limits.digestItemsMax + 1);
-  const channelIds = posts.map(({ channel }) => channel!.id);
-  const channels = await findChannels(database, channelIds);
   const items: MissedItem[] = [];
-  for (const post of posts) {
-    const values = { name: post.author.name, channel: channels.get(post.channel!.id)!.name };
-    const title = post.inReplyTo === null ? t('digest.channelPost', values) : t('digest.channelReply', values);
-    const body = notificationBody(post, await findNotificationWarning(database, digest.userId, post), t);
-    items.push(toPostItem({ title, body, path: pathOf(post) }, post));
-  }
+  for (const post of posts) items.push(toPostItem({ ...(await describeNews(database, digest.userId, post, t)), path: pathOf(post) }, post));
   return items;
 }
 
@@ -66,7 +57,7 @@ async function findUnreadSinceLastEmail(ports: Ports, { userId, firstPlace }: Di
         from ${live}.digest_subscribers where user_id = $1 and includes_channels) subscriber`,
     values: [userId, firstPlace - 1],
   });
-  return scope ? findHighlights(ports, userId, scope.channels, scope.after) : [];
+  return scope ? findHighlights(ports, userId, { ...scope, perThread: limits.digestItemsMax + 1 }) : [];
 }
 
 /** Keeps the user's next email from repeating the posts up to this position. */

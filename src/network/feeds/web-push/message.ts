@@ -34,43 +34,45 @@ const [titleCodePointsMax, bodyCodePointsMax] = [120, 300];
  */
 export async function buildPushMessage(
   { database, readMarkers, numericIds }: Reads,
-  { isReminder, ...key }: { readonly recipient: UserId; readonly position: Position; readonly isReminder: boolean },
+  key: { readonly recipient: UserId; readonly position: Position },
   { mentions, answers, channels, threads }: Pick<Subscription, 'mentions' | 'answers' | 'channels' | 'threads'>,
   t: Translate,
 ): Promise<PushMessage | undefined> {
   const { recipient } = key;
   const [notification] = (await findNotifications(database, key.position.logId, [{ ...key, groupThreads: threads }])).notifications;
-  const countUnread = async () =>
-    countNotifications(database, recipient, await readMarkers.find(recipient), unreadMax, {
-      includeChannels: channels,
-      includeModeration: channels,
-      groupThreads: threads,
-    });
+  const unread = () => countUnread({ database, readMarkers }, recipient, { channels, threads });
   const aboutChannel = notification && channels && describeChannelNotification(notification, t);
   if (aboutChannel)
     return {
       ...aboutChannel,
       tag: `${notification.channel?.id ?? notification.kind} ${notification.actor.id}`,
-      unread: await countUnread(),
+      unread: await unread(),
     };
   if (notification?.kind === 'FOLLOW_REQUEST' && mentions) {
     const { actor } = notification;
     const title = t('push.followRequest', { name: actor.name });
-    return { title, body: `@${actor.handle}`, path: 'notifications', tag: actor.id, unread: await countUnread() };
+    return { title, body: `@${actor.handle}`, path: 'notifications', tag: actor.id, unread: await unread() };
   }
   if (!notification?.postId || notification.kind === 'POST_RESTORED') return undefined;
   const { kind } = notification;
   if (kind !== 'POST' && !(kind === 'MENTION' || kind === 'QUOTE' ? mentions : answers)) return undefined;
-  const isHeldBack = notification.isQuiet && !isReminder;
-  if (threads && (kind === 'THREAD' || kind === 'POST') && (isHeldBack || !isUnread(notification))) return undefined;
+  if (threads && (kind === 'THREAD' || kind === 'POST') && (notification.isQuiet || !isUnread(notification))) return undefined;
   const described = await describePostNotification({ database, numericIds }, notification, t);
   if (described === undefined) return undefined;
   const { post, ...message } = described;
   const [thread = post.id] = await findThreadIds(database, [post.id]);
-  let { path } = message;
-  if (kind === 'THREAD') path = await findThreadPath({ database, numericIds }, recipient, post);
-  else if (isReminder && post.channel) path = `channels/${post.channel.id}`;
-  return { ...message, path, tag: thread, unread: await countUnread() };
+  const path = kind === 'THREAD' ? await findThreadPath({ database, numericIds }, recipient, post) : message.path;
+  return { ...message, path, tag: thread, unread: await unread() };
+}
+
+/** The number for the app's badge. */
+export async function countUnread(
+  { database, readMarkers }: Pick<Reads, 'database' | 'readMarkers'>,
+  recipient: UserId,
+  { channels, threads }: { readonly channels?: boolean | undefined; readonly threads?: boolean | undefined },
+): Promise<number> {
+  const inclusions = { includeChannels: channels, includeModeration: channels, groupThreads: threads };
+  return countNotifications(database, recipient, await readMarkers.find(recipient), unreadMax, inclusions);
 }
 
 /** The page of the first post opens at the first new reply. That of a reply would hide the others. */
@@ -95,16 +97,24 @@ export async function describePostNotification(
 ): Promise<(Pick<PushMessage, 'title' | 'body' | 'path'> & { readonly post: PostRow }) | undefined> {
   const [post] = await findPosts(database, position.logId, [{ id: postId!, viewer: recipient }]);
   if (!post) return undefined;
+  const path = postPath(numericIds, post);
+  if (kind === 'THREAD' || (kind === 'POST' && post.channel)) return { ...(await describeNews(database, recipient, post, t)), path, post };
+  const title = t(kind in titles ? titles[kind as keyof typeof titles] : 'push.reply', { name: post.author.name });
+  return { title, body: notificationBody(post, await findNotificationWarning(database, recipient, post), t), path, post };
+}
+
+/** The text about a post in a channel, or a reply that need not address the recipient. */
+export async function describeNews(
+  database: Queryable,
+  recipient: UserId,
+  post: PostRow,
+  t: Translate,
+): Promise<Pick<PushMessage, 'title' | 'body'>> {
   const { name } = post.author;
-  const channel = kind === 'THREAD' && post.channel && (await findChannels(database, [post.channel.id])).get(post.channel.id);
-  return {
-    title: channel
-      ? t('digest.channelReply', { name, channel: channel.name })
-      : t(kind in titles ? titles[kind as keyof typeof titles] : 'push.reply', { name }),
-    body: notificationBody(post, await findNotificationWarning(database, recipient, post), t),
-    path: postPath(numericIds, post),
-    post,
-  };
+  const channel = post.channel && (await findChannels(database, [post.channel.id])).get(post.channel.id);
+  const body = notificationBody(post, await findNotificationWarning(database, recipient, post), t);
+  if (channel) return { title: t(post.inReplyTo ? 'digest.channelReply' : 'digest.channelPost', { name, channel: channel.name }), body };
+  return { title: t('push.reply', { name }), body };
 }
 
 /** Text behind a content warning or a filter must not appear on the lock screen. */

@@ -14,8 +14,7 @@ import { buildDirectMessagePush } from '../../messaging/direct-messages/push.ts'
 import { buildPushMessage, buildBrowserPayload, type Reads } from './message.ts';
 import { createOutcomeHandler, type OutcomePorts } from './outcomes.ts';
 import { cleanUp, enqueue, pushQueue, pushTimeoutMs, hasSubscriptions, type QueuedPush } from './queue.ts';
-import { buildOtherThreadsMessage } from './reminders/message.ts';
-import { concernsOtherThreads } from './reminders/other-threads.ts';
+import { buildReminder } from './reminders/message.ts';
 import type { HighlightPorts } from '../channel-activity/highlights.ts';
 import type { PushSender } from './send.ts';
 import { readKeys } from './keys.ts';
@@ -90,12 +89,11 @@ export function startWebPush(ports: Ports, destinations: Destinations): WebPush 
       const accessToken = openAccessToken(ports.siteKey, tokenHash.toString('base64url'), subscription.app.sealedToken);
       return buildAppPayload(ports, { recipient, position }, subscription, t, accessToken);
     }
-    if (series !== null && concernsOtherThreads(series)) {
-      const reminder =
-        subscription.answers && (await buildOtherThreadsMessage({ ...ports, logId: log.id }, { recipient, position, series }, t));
-      return reminder ? buildBrowserPayload(reminder, language) : undefined;
+    if (series !== null) {
+      const reminder = await buildReminder({ ...ports, logId: log.id }, { recipient, series, first: position }, subscription, t);
+      return reminder && buildBrowserPayload(reminder, language);
     }
-    let message = await buildPushMessage(ports, { recipient, position, isReminder: series !== null }, subscription, t);
+    let message = await buildPushMessage(ports, { recipient, position }, subscription, t);
     if (subscription.messages) message ??= await buildDirectMessagePush(database, recipient, position, t);
     return message && buildBrowserPayload(message, language);
   }

@@ -77,18 +77,38 @@ test('a busy channel alerts once and its managers always, and reading a post rea
   expect(await ann.ask(counts)).toEqual({ older: 6, newer: 0 });
 });
 
-test('the last reply of a series alerts after a pause, unless it has been read, and leads to the whole thread', async () => {
+test('a series reminds after a pause of what is still unread, and leads to the whole thread', async () => {
   const { manager, ann, ben, post } = await openClub('OPEN');
   const thread = await post(ann, 'thread');
   await manager.act('followThread', `id: "${thread.id}"`);
   const devices = [await subscribe(ann), await subscribe(manager)];
-  for (const text of ['small talk', 'more talk']) await reply(ben, text, thread);
-  const vote = await reply(ben, 'The vote closes at six', thread);
+  await reply(ben, 'small talk', thread);
+  const [vote, yes, oops] = [
+    await reply(ben, 'The vote closes at six', thread),
+    await reply(ben, 'Yes', thread),
+    await reply(ben, 'oops', thread),
+  ];
   expect(await bodiesAfter(0, ...devices)).toEqual([['small talk'], ['small talk']]);
-  await manager.ask(`mutation { markPostsRead(ids: ["${vote.id}"]) { __typename } }`);
+  await manager.ask(`mutation { markPostsRead(ids: ["${vote.id}", "${yes.id}"]) { __typename } }`);
+  await ben.act('deletePost', `id: "${oops.id}"`);
+  await site.system.caughtUp();
   expect(await bodiesAfter(14, ...devices)).toEqual([[], []]);
-  expect(await after(1, ...devices)).toMatchObject([[{ body: 'The vote closes at six', path: pathOf(thread) }], []]);
+  expect(await after(1, ...devices)).toMatchObject([[{ body: '2 new replies\nThe vote closes at six', path: pathOf(thread) }], []]);
   expect(await bodiesAfter(60, ...devices)).toEqual([[], []]);
+});
+
+test('the reminder of a followed thread shows what a manager wrote', async () => {
+  const { manager, ann, ben, post } = await openClub('OPEN');
+  const thread = await post(ann, 'thread');
+  const device = await subscribe(ann);
+  for (const [author, text] of [
+    [ben, 'chat'],
+    [ben, 'more chat'],
+    [manager, 'We vote now'],
+    [ben, 'Yes'],
+  ] as const)
+    await reply(author, text, thread);
+  expect([await device.bodies(), ...(await bodiesAfter(15, device))]).toEqual([['chat'], ['3 new replies\nWe vote now']]);
 });
 
 test('a reminder waits for a pause for an hour at most, and leads to the channel', async () => {
@@ -101,7 +121,7 @@ test('a reminder waits for a pause for an hour at most, and leads to the channel
     await post(ben, `${minute}`);
     received.push([...(await device.messages()), ...(await after(10, device))[0]!]);
   }
-  expect(received).toMatchObject([[], [], [], [], [], [{ body: '50', path: `channels/${id}` }]]);
+  expect(received).toMatchObject([[], [], [], [], [], [{ body: '6 new posts\n0', path: `channels/${id}` }]]);
 });
 
 test('a post that alerts by itself cancels the reminder of its series, but a manager’s post does not', async () => {
@@ -119,7 +139,7 @@ test('a post that alerts by itself cancels the reminder of its series, but a man
 });
 
 test('a member who is away learns of a vote in the replies of a private channel within an hour, by one push', async () => {
-  const { manager, ann, ben, post } = await openClub('INVITATION');
+  const { id, manager, ann, ben, post } = await openClub('INVITATION');
   const [agenda, other] = [await post(manager, 'agenda'), await post(manager, 'other')];
   const device = await subscribe(ann);
   await reply(ben, 'small talk', agenda);
@@ -127,7 +147,7 @@ test('a member who is away learns of a vote in the replies of a private channel 
   for (const thread of [agenda, other, agenda]) await reply(ben, 'Yes', thread);
   expect([await device.bodies(), ...(await bodiesAfter(59, device))]).toEqual([[], []]);
   const title = `${manager.handle} replied in the channel “The <Committee>”`;
-  expect(await after(1, device)).toMatchObject([[{ title, body: 'We vote tonight', path: pathOf(agenda) }]]);
+  expect(await after(1, device)).toMatchObject([[{ title, body: '5 new replies\nWe vote tonight', path: `channels/${id}` }]]);
   expect(await bodiesAfter(60, device)).toEqual([[]]);
 });
 

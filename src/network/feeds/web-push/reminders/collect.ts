@@ -8,8 +8,8 @@ import { notifiesThread, type Candidate, type Cause } from '../../notifications/
 import { findBystanders, type Reminder } from './other-threads.ts';
 
 // A quiet post alerts nobody, and only a later post of its series would. If none comes, a reminder does: a row in the queue that is not
-// due yet. A device has one for each series, which moves to the latest quiet post, and is canceled when the series alerts by itself. A row
-// that a sender has leased is about to be deleted, so it no longer counts.
+// due yet. A device has one for each series, with the position of the first quiet post. Each further one postpones it, and it is canceled
+// when the series alerts by itself. A row that a sender has leased is about to be deleted, so it no longer counts.
 
 export interface Plan {
   /** To be queued at once. */
@@ -40,12 +40,12 @@ export async function planReminders(
       if (part[index]!.reason === 'thread' && (found === null || found.isQuiet)) omitted.add(part[index]!);
       if (!found?.seriesId) continue;
       const key = `${found.recipient} ${found.seriesId}`;
-      ofSeries.delete(key);
-      (found.isQuiet ? ofSeries : canceled).set(key, {
-        user_id: found.recipient,
-        series: found.seriesId,
-        place: positionParameter(found.position),
-      });
+      const reminder = { user_id: found.recipient, series: found.seriesId, place: positionParameter(found.position) };
+      if (found.isQuiet) ofSeries.set(key, ofSeries.get(key) ?? reminder);
+      else {
+        ofSeries.delete(key);
+        canceled.set(key, reminder);
+      }
     }
   }
   const replies = causes.filter((cause) => notifiesThread(cause) && channelOf(cause) !== undefined);
@@ -68,14 +68,14 @@ const insertSql = (delayMs: number): string => `insert into starling.pushes as j
 const cancelSql = `delete from starling.pushes job using ${withSessions}
   where (job.token_hash, job.series) = (sessions.token_hash, reminder.series) and job.attempts = 0`;
 
-const moveSql = `${insertSql(limits.firstReminderMs)}
-  do update set place = excluded.place, due_at = least(excluded.due_at, job.created_at + ${interval(limits.reminderIntervalMs)})`;
+const postponeSql = `${insertSql(limits.firstReminderMs)}
+  do update set due_at = least(excluded.due_at, job.created_at + ${interval(limits.reminderIntervalMs)})`;
 
 const addSql = `${insertSql(limits.reminderIntervalMs)} do nothing`;
 
 export async function saveReminders(db: Queryable, { canceled, ofSeries, ofOtherThreads }: Plan): Promise<void> {
   const run = async (text: string, rows: readonly Reminder[]) => rows.length > 0 && db.query({ text, values: [JSON.stringify(rows)] });
   await run(cancelSql, canceled);
-  await run(moveSql, ofSeries);
+  await run(postponeSql, ofSeries);
   await run(addSql, ofOtherThreads);
 }

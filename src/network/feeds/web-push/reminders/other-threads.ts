@@ -1,3 +1,4 @@
+import { limits } from '../../../../config/limits.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import { positionParameter, type Position } from '../../../../events/position.ts';
 import { plainArray, type Queryable } from '../../../../projections/postgres/database.ts';
@@ -41,16 +42,17 @@ export async function findBystanders(db: Queryable, replies: readonly Cause[]): 
   });
 }
 
-/** The reply that the reminder shows. Undefined if the user has read them all, or no longer wants or may see them. */
-export async function findReplyToShow(ports: HighlightPorts, user: UserId, series: string, first: Position): Promise<PostRow | undefined> {
+/** Those since `first` that the user has not read, and still wants and may see. The most important one comes first. */
+export async function findRepliesInOtherThreads(ports: HighlightPorts, user: UserId, series: string, first: Position): Promise<PostRow[]> {
   const channel = series.slice(prefix.length) as UserId;
-  const after = Number(positionParameter(first)) - 1;
-  const replies = (await findHighlights(ports, user, [channel], after)).filter(({ inReplyTo }) => inReplyTo !== null);
-  const [wanted] = await ports.database.query<{ id: PostId }>({
-    text: `select reply.id from unnest($3::uuid[]) with ordinality as reply (id, number)
+  const scope = { channels: [channel], after: Number(positionParameter(first)) - 1, perThread: limits.threadRepliesExaminedMax };
+  const replies = (await findHighlights(ports, user, scope)).filter(({ inReplyTo }) => inReplyTo !== null);
+  const found = await ports.database.query<{ id: PostId }>({
+    text: `select reply.id from unnest($3::uuid[]) as reply (id)
       where exists (select from ${live}.follow_options where (follower, followee, option) = ($1, $2, 'notify'))
-        and ${hasNotChosen('$1::uuid', threadOf('reply.id'))} order by number limit 1`,
+        and ${hasNotChosen('$1::uuid', threadOf('reply.id'))}`,
     values: [user, channel, plainArray(replies.map(({ id }) => id))],
   });
-  return replies.find(({ id }) => id === wanted?.id);
+  const wanted = new Set(found.map(({ id }) => id));
+  return replies.filter(({ id }) => wanted.has(id));
 }
