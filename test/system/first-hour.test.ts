@@ -68,7 +68,8 @@ test('a new site supports posting, subscribing and logging out, and survives a r
   // Following adds earlier posts to the timeline, but sends no subscription events for them.
   const first = await post('hello, world', bob.token);
   expect(await texts(ada.token)).toEqual([]);
-  const live = watch(ada.token);
+  // The connection can be established before the subscription has begun.
+  const live = watch(ada.token, { since: first.position });
   await live.connected;
   const followed = await follow('follow', 'bob', ada.token);
   expect(await texts(ada.token, { atLeast: followed })).toEqual(['hello, world']);
