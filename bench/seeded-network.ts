@@ -110,8 +110,8 @@ const likeRows = ({ people }: SeedSize) =>
   `select ${idOf(`1 + floor(${people} * random())::int`)}, id, place + ${(firstFreeCommit / 2) * 1_024}, at from written`;
 
 const notificationRows = `
-  select followee, 'FOLLOW', follower, follower, place, followed_at, false from schema.follows
-  union all select author, 'LIKE', user_id, post_id, likes.place, at, false from schema.likes join written on written.id = post_id`;
+  select followee, 'FOLLOW', follower, follower, place, followed_at, false, false from schema.follows
+  union all select author, 'LIKE', user_id, post_id, likes.place, at, false, false from schema.likes join written on written.id = post_id`;
 
 const userRows = `
   (id, place, created_at, post_count, follower_count, following_count, handle, name, bio, bot, password_hash, sessions_from)

@@ -73,7 +73,9 @@ export async function startSiteRedis(directory: string): Promise<SitePeer> {
       const page = { LIMIT: { offset: 0, count } };
       // '0' is the character after '/'.
       const below = replies === 0 ? [] : await redis.zRangeByLex(`thread:${above[0]!}`, `(${path}`, `(${path}0`, page);
-      return (await hydrate(viewer, [...above, ...below.map(numberOf)])).rows;
+      const numbers = [...above, ...below.map(numberOf)];
+      const [{ rows }, size] = await Promise.all([hydrate(viewer, numbers), redis.zCard(`thread:${above[0]!}`)]);
+      return rows.map((row, at) => Object.assign(row, { thread_reply_count: at === 0 ? size : 0 }));
     },
 
     async notifications(viewer, count) {

@@ -2,7 +2,7 @@ import type { IResolvers } from 'mercurius';
 import { viewerIn } from '../gateway.ts';
 import { groupByThread } from './grouping.ts';
 import { numberOf, type NewPost, type SitePeer, type SiteWrites } from './site-peer.ts';
-import { lineView, notificationView, postView, userView } from './views.ts';
+import { lineView, notificationView, postView, threadView, userView } from './views.ts';
 
 /** Each root field builds its whole result, so that nested fields need neither resolvers nor further queries. */
 export function siteResolvers(peer: SitePeer): IResolvers {
@@ -25,7 +25,7 @@ export function siteResolvers(peer: SitePeer): IResolvers {
         const at = rows.findIndex(({ path }) => path.endsWith(number));
         const lines = rows.map((row) => lineView(row, viewer, rows[0]!.author_id));
         const line = lines[at];
-        return line && { line, linesAbove: lines.slice(0, at), linesBelow: lines.slice(at + 1), ...line.post };
+        return line && { line, linesAbove: lines.slice(0, at), linesBelow: lines.slice(at + 1), ...line.post, ...threadView(rows[0]!) };
       },
 
       async notifications(_: unknown, { first }: { first: number }, context: unknown) {

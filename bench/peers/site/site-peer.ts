@@ -8,7 +8,7 @@ export interface SitePeer extends Pick<Peer, 'findSession' | 'close'> {
   /** In any order. */
   posts(viewer: string, numbers: readonly string[]): Promise<readonly PostRow[]>;
   /** Returns a post's ancestors, the post and up to `count` descendants, in the order of their paths. */
-  thread(viewer: string, number: string, count: number): Promise<readonly PostRow[]>;
+  thread(viewer: string, number: string, count: number): Promise<readonly ThreadRow[]>;
   notifications(viewer: string, count: number): Promise<readonly NotificationRow[]>;
   readonly writes?: SiteWrites;
 }
@@ -45,6 +45,11 @@ export interface PostRow {
   readonly parent_author_id: string | null;
   readonly parent_handle: string | null;
   readonly parent_name: string | null;
+}
+
+export interface ThreadRow extends PostRow {
+  /** The replies at every depth, if the post starts the thread. */
+  readonly thread_reply_count: number;
 }
 
 export interface EntryRow extends PostRow {

@@ -37,7 +37,7 @@ export const selectPosts = `select ${postColumns} from posts post ${authors} whe
 
 /** '0' is the character after '/'. */
 export const selectThread = (count: number): string => `
-  select ${postColumns} from (select path as opened from posts where number = $2) start cross join lateral (
+  select ${postColumns}, thread_reply_count from (select path as opened from posts where number = $2) start cross join lateral (
     select * from posts where number = any(string_to_array(opened, '/')::bigint[])
     union all (select * from posts where parent_id is not null and path > opened and path < opened || '0' order by path limit ${count})
   ) post ${authors} order by path`;

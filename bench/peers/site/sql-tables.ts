@@ -8,7 +8,7 @@ const tables = `
     add read_up_to bigint not null default 0;
   alter table posts add number bigint, add path text collate "C", add parent_id uuid, add parent_author_id uuid,
     add reply_count int not null default 0, add repost_count int not null default 0, add like_count int not null default 0,
-    set (fillfactor = 90);
+    add thread_reply_count int not null default 0, set (fillfactor = 90);
   create table likes (user_id uuid, post bigint, created_at timestamptz not null default now(), primary key (user_id, post));
   create table reposts (user_id uuid, post bigint, created_at timestamptz not null, number bigint not null, primary key (user_id, post));
   create table notifications (
@@ -34,6 +34,7 @@ const setCount = (table: string, column: string, key: string, counted: string) =
 
 const counts = [
   setCount('posts', 'reply_count', 'id', 'parent_id from posts'),
+  setCount('posts', 'thread_reply_count', 'number', `split_part(path, '/', 1)::bigint from posts where parent_id is not null`),
   setCount('posts', 'repost_count', 'number', 'post from reposts'),
   setCount('posts', 'like_count', 'number', 'post from likes'),
   setCount('users', 'follower_count', 'id', 'followee from follows where follower <> followee'),

@@ -33,7 +33,11 @@ export const insertPost = `
   tagged as (insert into hashtags select id, unnest($5::text[]) from post),
   mentioned as (insert into mentions select post.id, users.id from post, users where handle = any($6::text[]) returning user_id),
   counted as (update users set post_count = post_count + 1 from post where users.id = post.author_id),
-  replied as (update posts set reply_count = posts.reply_count + 1 from post where posts.id = post.parent_id),
+  replied as (
+    update posts set reply_count = posts.reply_count + (posts.id = post.parent_id)::int,
+      thread_reply_count = posts.thread_reply_count + (posts.parent_id is null)::int
+    from post where post.parent_id is not null
+      and posts.number = any(array[split_part(post.path, '/', 1), nullif(split_part(post.path, '/', -2), '')]::bigint[])),
   notified as (
     insert into notifications select user_id, case user_id when parent_author_id then 'REPLY' else 'MENTION' end, $1, number
     from post, (select user_id from mentioned union select parent_author_id from post) recipients where user_id <> $1),

@@ -1,4 +1,4 @@
-import { ancestorsOf, numberOf, type NotificationRow, type PostRow } from './site-peer.ts';
+import { ancestorsOf, numberOf, type NotificationRow, type PostRow, type ThreadRow } from './site-peer.ts';
 
 // Turns rows into the objects of Starling's schema. A field that the peers have no feature for is a constant, or absent and therefore null.
 
@@ -45,6 +45,17 @@ export function postView(row: PostRow, parentText: string | null = null): object
 export function lineView(row: PostRow, viewer: string, starter: string): { readonly post: object } & Record<string, unknown> {
   const viewerMayHide = row.author_id !== viewer && row.author_id !== starter && (viewer === starter || viewer === row.parent_author_id);
   return { id: row.id, parentId: row.parent_id, post: postView(row), viewerMayHide, deleted: false, hidden: false, viewerMayUnhide: false };
+}
+
+export function threadView(first: ThreadRow): object {
+  const activity = {
+    threadId: first.id,
+    replyCount: first.thread_reply_count,
+    firstPost: postView(first),
+    isUnread: false,
+    unreadReplyIds: none,
+  };
+  return { viewerFollowsThread: false, threadActivity: activity };
 }
 
 export function notificationView(row: NotificationRow, viewer: string): object {
