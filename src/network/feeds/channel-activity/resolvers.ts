@@ -1,10 +1,11 @@
 import { viewerOf } from '../../../gateway/context.ts';
 import { getChannel } from '../../content/channels/service/read.ts';
+import { loadThreadState } from '../../content/thread-follows/thread-state.ts';
 import { toPayload } from '../../model/graphql/payload.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import { markAllChannelsRead, markChannelRead, markPostsRead } from './mark-read.ts';
 import { getActivity, getLatestPost, listUnreadThreads, oldestUnreadPostOf, type ChannelActivity } from './service.ts';
-import { getThreadCounts, getUnreadInThread, type ThreadActivity } from './threads.ts';
+import { getUnreadInThread, type ThreadActivity } from './threads.ts';
 import type { ChannelChange } from './watchers.ts';
 
 declare module '../../model/graphql/sources.ts' {
@@ -35,9 +36,9 @@ export const resolvers = {
   },
 
   ThreadActivity: {
-    threadId: async (thread, _, context) => (await getThreadCounts(context, thread)).threadId,
-    firstPost: async (thread, _, context) => context.loaders.shownPost((await getThreadCounts(context, thread)).threadId),
-    replyCount: async (thread, _, context) => (await getThreadCounts(context, thread)).replyCount,
+    threadId: async (thread, _, context) => (await loadThreadState(context, thread.postId)).threadId,
+    firstPost: async (thread, _, context) => context.loaders.shownPost((await loadThreadState(context, thread.postId)).threadId),
+    replyCount: async (thread, _, context) => (await loadThreadState(context, thread.postId)).replyCount,
     isUnread: async (thread, _, context) => (await getUnreadInThread(context, thread)).isFirstPostUnread,
     unreadReplyIds: async (thread, _, context) => (await getUnreadInThread(context, thread)).replyIds,
     async firstUnreadReply(thread, _, context) {

@@ -1,8 +1,9 @@
 import DataLoader from 'dataloader';
+import { loadThreadState, oncePerKey } from '../../content/thread-follows/thread-state.ts';
 import type { Context } from '../../model/context.ts';
 import type { PostId } from '../../model/values/post-id.ts';
 import { omitMutedWords } from './muted-words.ts';
-import { findThreadCounts, findUnreadInThreads, type ThreadCounts } from './thread-queries.ts';
+import { findUnreadInThreads } from './thread-queries.ts';
 
 /** The source of a `ThreadActivity`: any post of the thread. */
 export interface ThreadActivity {
@@ -15,16 +16,10 @@ export interface UnreadInThread {
   readonly replyIds: readonly PostId[];
 }
 
-// The loaders have no cache, so each of several mutations in one request sees its own change.
-
-export function getThreadCounts({ loaders, services, viewerId }: Context, { postId }: ThreadActivity): Promise<ThreadCounts> {
-  const read = (posts: readonly PostId[]) => oncePerKey(posts, (distinct) => findThreadCounts(services.database, viewerId, distinct));
-  return loaders.once('thread counts', () => new DataLoader(read, { cache: false })).load(postId);
-}
-
+/** Without a cache, each of several mutations in one request sees its own change. */
 export async function getUnreadInThread(context: Context, activity: ThreadActivity): Promise<UnreadInThread> {
   const { loaders, services, viewerId } = context;
-  const { threadId, mayHaveUnread } = await getThreadCounts(context, activity);
+  const { threadId, mayHaveUnread } = await loadThreadState(context, activity.postId);
   if (viewerId === null || !mayHaveUnread) return { isFirstPostUnread: false, replyIds: [] };
   const read = (threads: readonly PostId[]) =>
     oncePerKey(threads, async (distinct) => {
@@ -33,12 +28,4 @@ export async function getUnreadInThread(context: Context, activity: ThreadActivi
     });
   const { postIds } = await loaders.once('unread in threads', () => new DataLoader(read, { cache: false })).load(threadId);
   return { isFirstPostUnread: postIds.includes(threadId), replyIds: postIds.filter((id) => id !== threadId).toReversed() };
-}
-
-/** Every field of a thread asks for the same row. */
-async function oncePerKey<Row>(keys: readonly PostId[], find: (distinct: readonly PostId[]) => Promise<readonly Row[]>): Promise<Row[]> {
-  const distinct = [...new Set(keys)];
-  const found = await find(distinct);
-  const byKey = new Map(distinct.map((key, index) => [key, found[index]!]));
-  return keys.map((key) => byKey.get(key)!);
 }
