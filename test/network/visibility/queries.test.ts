@@ -34,6 +34,7 @@ const exemptions = {
   'federation/stores/remote-content/save-counts.ts': 'reads only the counts of a post',
   'feeds/channel-activity/highlights.ts': 'only orders posts that are unread for the user, and then loads them for that user',
   'feeds/channel-activity/markers.ts': 'marks only the posts for which `canBeUnread` holds',
+  'feeds/channel-activity/thread-queries.ts': 'reads the channel of a thread, and selects only the posts for which `canBeUnread` holds',
   'feeds/directory/queries.ts': 'sorts members by their last post that is not restricted',
   'feeds/email-digests/channel-posts.ts': 'only chooses among the user’s own channels, whose posts are then loaded for that user',
   'feeds/notifications/new-posts.ts': 'selects candidates, which rules-sql.ts checks',
