@@ -1,8 +1,7 @@
-import { useEffect, useMemo, useState } from 'preact/hooks';
+import { useMemo, useState } from 'preact/hooks';
 import { siteUrl } from '../../base/urls.ts';
-import { ApiError, execute } from '../../base/api.ts';
+import { execute } from '../../base/api.ts';
 import { locale, rich, t } from '../../base/texts.ts';
-import { Spinner } from '../../ui/spinner.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { lazy } from '../../ui/lazy.tsx';
 import { Menu, type MenuItem } from '../../ui/menu.tsx';
@@ -12,7 +11,6 @@ import { getTimeline, readingOffset } from '../feeds/timelines/timeline.ts';
 import type { Profile as ProfileData } from '../model/fragments.generated.ts';
 import { isViewer, viewer } from '../model/viewer.ts';
 import { UserAvatar, ProfileHeader } from '../components/user-avatar.tsx';
-import { PageHeader } from '../components/page-header.tsx';
 import { ProfileFields } from '../identity/accounts/profile-fields.tsx';
 import { FollowButton, RelationButton } from '../graph/relationships/user-row.tsx';
 import { TimelineView } from '../feeds/timelines/timeline-view.tsx';
@@ -29,7 +27,6 @@ import { Empty } from '../components/empty.tsx';
 import { profileQuery } from './operations.generated.ts';
 import { userMediaQuery, userTimelineQuery } from '../feeds/timelines/operations.generated.ts';
 import { followOptionItems } from '../graph/follow-options/menu-items.ts';
-import { isRemoteHandle } from '../../../src/text/addresses.ts';
 import { site } from '../../base/site.ts';
 import { DisplayName } from '../components/emoji-text.tsx';
 import './profile.css';
@@ -38,54 +35,20 @@ const ListsDialog = lazy(async () => (await import('../feeds/lists/members.tsx')
 const NotifyButton = lazy(async () => (await import('../graph/follow-options/follow-options.tsx')).NotifyButton, { hideSpinner: true });
 const MovedNotice = lazy(async () => (await import('../federation/moves/notice.tsx')).MovedNotice, { hideSpinner: true });
 const PrivateNote = lazy(async () => (await import('../graph/private-notes/private-note.tsx')).PrivateNote, { hideSpinner: true });
-const SuspendedProfile = lazy(async () => (await import('../graph/blocks/suspended.tsx')).SuspendedProfile);
 const RemoteNote = lazy(async () => (await import('../components/remote-note.tsx')).RemoteNote, { hideSpinner: true });
 const ProfileAddress = lazy(async () => (await import('../federation/relationships/address.tsx')).ProfileAddress, { hideSpinner: true });
-const UnknownProfile = lazy(async () => (await import('../federation/actors/unknown-profile.tsx')).UnknownProfile);
 const ProfileBackfill = lazy(async () => (await import('../federation/fetches/profile-backfill.tsx')).ProfileBackfill);
 const DomainMenuItem = lazy(async () => (await import('../graph/domain-blocks/menu-item.tsx')).DomainMenuItem, { hideSpinner: true });
 const EditProfile = lazy(async () => (await import('../identity/accounts/edit-profile.tsx')).EditProfile, { hideSpinner: true });
 
-export function Profile({ handle }: { readonly handle: string }) {
-  const error = useProfile(handle);
-  const user = cachedUser(handle).value;
-  if (user?.createdAt === undefined) {
-    return (
-      <>
-        <PageHeader title={user?.name ?? `@${handle}`} hasBack />
-        {error ? <Missing handle={handle} error={error} /> : <Spinner />}
-      </>
-    );
-  }
+/** Everything below the header of a profile's page. */
+export function ProfileContent({ profile }: { readonly profile: ProfileData }) {
   return (
     <>
-      <PageHeader title={user.name} hasBack />
-      <ProfileCard profile={user as ProfileData} />
-      <ProfilePosts handle={handle} />
+      <ProfileCard profile={profile} />
+      <ProfilePosts handle={profile.handle} />
     </>
   );
-}
-
-function Missing({ handle, error }: { readonly handle: string; readonly error: ApiError }) {
-  const empty = isRemoteHandle(handle) && error.code === 'NOT_FOUND' ? <UnknownProfile handle={handle} /> : <Empty title={error.message} />;
-  return viewer.value && !error.isTransient ? <SuspendedProfile handle={handle}>{empty}</SuspendedProfile> : empty;
-}
-
-function useProfile(handle: string): ApiError | null {
-  const [error, setError] = useState<ApiError | null>(null);
-  const { key } = route.value;
-  useEffect(() => {
-    const controller = new AbortController();
-    void execute(profileQuery, { handle }, controller.signal)
-      .then(({ user }) => {
-        for (const post of user?.pins ?? []) storePost(post);
-        if (user) storeUser(user);
-        else setError(new ApiError(t('profile.notFound', { handle }), 'NOT_FOUND'));
-      })
-      .catch((reason: unknown) => !controller.signal.aborted && setError(reason as ApiError));
-    return () => controller.abort();
-  }, [handle, key]);
-  return error;
 }
 
 /** New pins would push down what the viewer is reading, so they appear only near the top of the page. */

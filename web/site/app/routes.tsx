@@ -7,7 +7,7 @@ import { PageHeader } from '../components/page-header.tsx';
 import { suspensionPass } from '../model/suspension-pass.ts';
 import { registerRoutes } from '../navigation/router.ts';
 import { Empty } from '../components/empty.tsx';
-import { Profile } from './profile.tsx';
+import { Profile } from './profile-page.tsx';
 import { Everyone, Home } from '../feeds/timelines/pages.tsx';
 import { Welcome } from './welcome.tsx';
 import { isMembersOnly, site } from '../../base/site.ts';

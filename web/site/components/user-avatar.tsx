@@ -4,6 +4,7 @@ import { plumageOf } from '../../../src/media/plumage.ts';
 import { cachedUser } from '../model/users.ts';
 import { formerViewer, viewer } from '../model/viewer.ts';
 import type { Profile } from '../model/fragments.generated.ts';
+import './profile-header.css';
 
 /** Shows the user's avatar, or a generated bird if it is missing or fails to load. */
 export function UserAvatar({ handle, size = 'm' }: { readonly handle: string; readonly size?: 's' | 'm' | 'l' }) {
