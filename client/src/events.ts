@@ -189,7 +189,7 @@ interface EventData {
     readonly createdAt: string;
     /** Null unless the post was edited before it was imported or received. */
     readonly editedAt: string | null;
-    /** Your id of a post that you migrated. Absent for any other post. */
+    /** The id that you gave the post in a migration or in `createPost`. Absent if it has none, or was erased. */
     readonly externalId?: string;
     /** True if you migrated the post as removed. Show it to nobody: `post.deleted` follows at once. */
     readonly removed?: boolean;

@@ -180,13 +180,15 @@ export function assumedSizeOf(field: GraphQLField<unknown, unknown>): number | u
   return isListOfNodes(field.type) ? limits.pageSizeMax : undefined;
 }
 
-/** Whether the field returns one item, or null, for each of its `ids`. */
+const idArguments = new Set(['ids', 'externalIds']);
+
+/** Whether the field returns one item, or null, for each of its ids. */
 function isBatchLookup({ args, type }: GraphQLField<unknown, unknown>): boolean {
-  return isListType(getNullableType(type)) && args.some(({ name }) => name === 'ids');
+  return isListType(getNullableType(type)) && args.some(({ name }) => idArguments.has(name));
 }
 
 function countIds(node: FieldNode, variables: Variables): number | undefined {
-  const value = node.arguments?.find((argument) => argument.name.value === 'ids')?.value;
+  const value = node.arguments?.find((argument) => idArguments.has(argument.name.value))?.value;
   if (value?.kind === Kind.LIST) return value.values.length;
   const variable = value?.kind === Kind.VARIABLE ? variables?.[value.name.value] : undefined;
   return Array.isArray(variable) ? variable.length : undefined;

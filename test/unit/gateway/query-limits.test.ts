@@ -149,6 +149,7 @@ test('charges a batch lookup for its ids, or for a full page if their number is 
   expect(complexity('{ posts(ids: [1, 2, 3]) { id text } }')).toBe(base + 6);
   expect(complexity('query ($ids: [ID!]!) { posts(ids: $ids) { id text } }', { ids: ['a', 'a'] })).toBe(base + 4);
   expect(complexity('query ($ids: [ID!] = [1, 2]) { posts(ids: $ids) { id text } }')).toBe(base + 200);
+  expect(complexity('{ postsByExternalId(externalIds: [1, 2, 3]) { id text } }')).toBe(base + 6);
 });
 
 describe('JSON in variables', () => {

@@ -1,7 +1,7 @@
 import { publicEvent } from '../../model/declarations/public-event.ts';
 import { toIsoTime } from '../../../platform/iso-time.ts';
 import { decodeData } from '../../model/values/data.ts';
-import { audienceNameOf } from './details.ts';
+import { audienceNameOf, externalIdOf } from './details.ts';
 import type { PostContent } from './events.ts';
 import { editedElsewhereAt, writtenAtOf } from './history.ts';
 import { createsRemovedPost } from './created-removed.ts';
@@ -51,7 +51,10 @@ export const postPublicEvents = [
       quotedPostId: ['string | null', 'The post that it quotes.'],
       createdAt: ['string', "When it was written. For an imported or remote post, this can be long before the event's `time`."],
       editedAt: ['string | null', 'Null unless the post was edited before it was imported or received.'],
-      externalId: ['string | undefined', 'Your id of a post that you migrated. Absent for any other post.'],
+      externalId: [
+        'string | undefined',
+        'The id that you gave the post in a migration or in `createPost`. Absent if it has none, or was erased.',
+      ],
       removed: ['boolean | undefined', 'True if you migrated the post as removed. Show it to nobody: `post.deleted` follows at once.'],
     },
     toData(event, { time, events }) {
@@ -62,7 +65,7 @@ export const postPublicEvents = [
         quotedPostId: details?.quote?.postId ?? null,
         createdAt: toIsoTime(writtenAtOf(event, time)),
         editedAt: editedAt === undefined ? null : toIsoTime(editedAt),
-        externalId: details?.migratedId,
+        externalId: externalIdOf(details),
         removed: createsRemovedPost(events) || undefined,
       });
     },

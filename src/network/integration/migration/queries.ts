@@ -85,13 +85,28 @@ export function findKnownUsers(db: Queryable, externalIds: readonly string[]): P
 
 /** By external id. It includes removed posts. If concurrent requests gave one id to different posts, the first in the log wins. */
 export function findKnownPosts(db: Queryable, externalIds: readonly string[]): Promise<Map<string, KnownPost>> {
-  const shown = selectKnownPosts('', `${externalIdSql} = wanted.id`);
-  const removed = selectKnownPosts('hidden_', 'migrated_id = wanted.id or external_id = wanted.id');
-  return findByExternalId(db, `${shown} union all ${removed} order by place limit 1`, externalIds);
+  return findByExternalId(db, selectFirstPost(knownPostColumns), externalIds);
 }
 
-function selectKnownPosts(prefix: '' | 'hidden_', where: string): string {
-  return `select id as "postId", place, author_id as "authorId", text, in_reply_to as "parentId", content_warning as "contentWarning", data, language,
+/** Finds the same posts as `findKnownPosts`, but only their ids. It does not check who can read them. */
+export function findPostIds(db: Queryable, externalIds: readonly string[]): Promise<Map<string, { readonly postId: PostId }>> {
+  const select = selectFirstPost(() => 'id as "postId", place');
+  return findByExternalId(db, select, externalIds);
+}
+
+/** The rows of a removed post are in the tables with this prefix. */
+type TablePrefix = '' | 'hidden_';
+
+function selectFirstPost(columns: (prefix: TablePrefix) => string): string {
+  const select = (prefix: TablePrefix, where: string) => `select ${columns(prefix)}
+    from (select * from ${live}.${prefix}posts posts where ${where} offset 0) posts where not ${isDeleted('author_id')}`;
+  const shown = select('', `${externalIdSql} = wanted.id`);
+  const removed = select('hidden_', 'migrated_id = wanted.id or external_id = wanted.id');
+  return `${shown} union all ${removed} order by place limit 1`;
+}
+
+function knownPostColumns(prefix: TablePrefix): string {
+  return `id as "postId", place, author_id as "authorId", text, in_reply_to as "parentId", content_warning as "contentWarning", data, language,
       sensitive, media::json, string_to_array(topics, ' ') as topics, listed_mentions::json as "listedMentions",
       channel_id as "channelId", in_open_channel as "isInOpenChannel", closed as "isRestricted", migrated_id is not null as "isMigrated",
       edited_at is not null and exists (select from ${live}.post_edits where post_id = posts.id and not is_correction offset 0) as "isEdited",
@@ -103,8 +118,7 @@ function selectKnownPosts(prefix: '' | 'hidden_', where: string): string {
       (select json_build_object('authority', authority, 'at', removed_at) from ${live}.post_removals where post_id = posts.id) as removal,
       (select changed_at::float8 from ${live}.removal_changes where post_id = posts.id) as "removalChangedAt",
       ${lockOf('posts.id')} as "lockedBy",
-      (select changed_at::float8 from ${live}.thread_locks where thread_id = posts.id order by place desc limit 1) as "lockChangedAt"
-    from (select * from ${live}.${prefix}posts posts where ${where} offset 0) posts where not ${isDeleted('author_id')}`;
+      (select changed_at::float8 from ${live}.thread_locks where thread_id = posts.id order by place desc limit 1) as "lockChangedAt"`;
 }
 
 /** By external id. It omits deleted channels. */

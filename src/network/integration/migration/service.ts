@@ -1,14 +1,15 @@
 import { limits } from '../../../config/limits.ts';
 import { requireServerKey } from '../../../gateway/context.ts';
 import { badUserInput } from '../../../gateway/errors.ts';
+import { loadPosts } from '../../content/posts/service/read.ts';
 import { externalIdRule, parseExternalId } from '../../identity/external-users/external-id.ts';
 import type { Context } from '../../model/context.ts';
 import type { PostRow } from '../../model/rows/post-row.ts';
-import { waitForAtLeast } from '../../model/read-your-writes.ts';
+import { waitForAtLeast, type AtLeast } from '../../model/read-your-writes.ts';
 import type { MigrationOptions } from './batch.ts';
 import { migrateRows } from './migrate.ts';
 import type { MigrationResult } from './outcome.ts';
-import { findKnownPosts } from './queries.ts';
+import { findPostIds } from './queries.ts';
 import { findInvalidRows } from './rows/invalid-rows.ts';
 import { parseLines } from './rows/parse.ts';
 
@@ -35,6 +36,23 @@ export async function getPostByExternalId(context: Context, externalId: string):
   requireServerKey(context);
   if (parseExternalId(externalId) === undefined) throw badUserInput(`An external id ${externalIdRule}.`);
   await waitForAtLeast(context, ['network'], await context.services.logTail());
-  const post = (await findKnownPosts(context.services.database, [externalId])).get(externalId);
+  const post = (await findPostIds(context.services.database, [externalId])).get(externalId);
   return post ? context.loaders.posts.load(post.postId) : null;
+}
+
+/**
+ * Returns what `getPosts` would return for the posts with these external ids.
+ * @throws BAD_USER_INPUT
+ */
+export async function getPostsByExternalId(
+  context: Context,
+  { externalIds, forFeed, atLeast }: { readonly externalIds: readonly string[]; readonly forFeed?: boolean | null } & AtLeast,
+): Promise<(PostRow | null)[]> {
+  requireServerKey(context);
+  if (externalIds.length > limits.pageSizeMax) throw badUserInput(`"externalIds" can have at most ${limits.pageSizeMax} entries.`);
+  await waitForAtLeast(context, ['network'], atLeast);
+  const valid = externalIds.filter((id) => parseExternalId(id) !== undefined);
+  const found = await findPostIds(context.services.database, valid);
+  const ids = externalIds.map((id) => found.get(id)?.postId);
+  return loadPosts(context, ids, { forFeed });
 }

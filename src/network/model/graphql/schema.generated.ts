@@ -2181,6 +2181,7 @@ export interface ObjectTypes {
     readonly postByExternalId?: Source<'Post'> | null;
     readonly postByUrl?: Source<'Post'> | null;
     readonly posts: ReadonlyArray<Source<'Post'> | null>;
+    readonly postsByExternalId: ReadonlyArray<Source<'Post'> | null>;
     readonly privacy: Source<'Privacy'>;
     readonly publicTimeline: Source<'PostConnection'>;
     readonly registrationOpen: boolean;
@@ -3550,6 +3551,11 @@ export interface FieldArguments {
   };
   'Query.posts': {
     readonly ids: ReadonlyArray<string>;
+    readonly forFeed: boolean | null;
+    readonly atLeast?: Position | null;
+  };
+  'Query.postsByExternalId': {
+    readonly externalIds: ReadonlyArray<string>;
     readonly forFeed: boolean | null;
     readonly atLeast?: Position | null;
   };

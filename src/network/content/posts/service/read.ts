@@ -34,8 +34,17 @@ export async function getPosts(
 ): Promise<(PostRow | null)[]> {
   if (ids.length > limits.pageSizeMax) throw badUserInput(`"ids" can have at most ${limits.pageSizeMax} entries.`);
   await waitForAtLeast(context, ['network'], atLeast);
+  return loadPosts(context, ids.map(parsePostId), { forFeed });
+}
+
+/** Returns one entry for each id: the post, or null if the viewer may not see it. With `forFeed`, muted posts are null too. */
+export async function loadPosts(
+  context: Context,
+  ids: readonly (PostId | undefined)[],
+  { forFeed }: { readonly forFeed: boolean | null | undefined },
+): Promise<(PostRow | null)[]> {
   await context.services.hydration.attachCache(context.loaders);
-  const posts = await Promise.all(ids.map(parsePostId).map(async (postId) => (postId ? context.loaders.shownPost(postId) : null)));
+  const posts = await Promise.all(ids.map(async (postId) => (postId ? context.loaders.shownPost(postId) : null)));
   return forFeed ? withoutMuted(context, posts) : posts;
 }
 
