@@ -33,11 +33,14 @@ async function openChannel(town: Town, key: string, { name, bio, owner, members,
   return {
     ask,
     setRole,
-    /** Pins the first thread. */
+    /** Pins the first thread. Threads with more replies get more likes, so that Top differs from the newest posts. */
     async discuss(...threads: readonly Thread[]): Promise<void> {
       for (const [index, [[starter, opening], ...replies]] of threads.entries()) {
         const parent = await say(starter, opening, { channel });
         for (const [author, text] of replies) await say(author, text, { channel, parent });
+        const fans = members.filter((member) => member !== starter && member !== 'june_moves');
+        for (const fan of fans.slice(index, index + 1 + 2 * replies.length))
+          await send(fan, { type: 'LikePost', ...parent.post, channelId: id });
         if (index === 0) await sendTo(id, { type: 'PinChannelPost', postId: parent.post.postId, pinned: true, deleted: [] });
       }
     },
