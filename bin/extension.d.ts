@@ -15,6 +15,8 @@ export interface Extension {
   readonly version: number;
   /** Read models, by table name. */
   readonly tables?: Readonly<Record<string, Table>>;
+  /** Ranked feeds for the query `feed`, by name. A name has lowercase letters, digits and hyphens, and can replace a built-in feed. */
+  readonly feeds?: Readonly<Record<string, Feed>>;
   /** GraphQL SDL. New types are named like `ExtRank`. Fields that you add to core types are named like `extRank`, and must be nullable. */
   readonly typeDefs?: string;
   readonly resolvers?: Resolvers;
@@ -80,6 +82,57 @@ export interface SourceRecord {
   readonly key: string;
   readonly postId: string | null;
   readonly data: Data | null;
+}
+
+/** A ranked feed. See docs/building/feeds.md. */
+export interface Feed<Loaded = any> {
+  /** The lists from which the feed takes its candidates, unless the request names another. */
+  readonly sources: readonly FeedSource[];
+  /** Includes only posts that were written in this period, unless the request names another. */
+  readonly period?: FeedPeriod;
+  /** The most posts by one author among any 20 consecutive ones. The feed ends when it cannot keep to this. */
+  readonly postsPerAuthor?: number;
+  /** Runs once for each ranking, with all candidates. Its result is passed to `score`. */
+  readonly load?: (posts: readonly FeedPost[], context: ReadContext) => MaybePromise<Loaded>;
+  /** Returns a finite number, which is higher for a better post, or null to leave the post out. It must be synchronous and quick. */
+  readonly score: (post: FeedPost, loaded: Loaded) => number | null;
+}
+
+/** `home` is the viewer's home timeline, `liked` has what the users they follow have liked, and `popular` has the site's public posts. */
+export type FeedSource = 'home' | 'liked' | 'popular' | { readonly channel: string } | { readonly tag: string } | { readonly user: string };
+
+export type FeedPeriod = 'DAY' | 'WEEK' | 'MONTH';
+
+export type FeedReason = 'FOLLOWED' | 'REPOSTED' | 'LIKED' | 'POPULAR' | 'RECENT';
+
+/** A candidate for a feed. It is never a reply. */
+export interface FeedPost {
+  readonly id: string;
+  /** The author's id. */
+  readonly userId: string;
+  readonly channelId: string | null;
+  /** It has a fraction, and is never negative. */
+  readonly ageHours: number;
+  /** The accounts that liked it. As in `reposts` and `replies`, its author and limited and suspended accounts do not count. */
+  readonly likes: number;
+  readonly reposts: number;
+  /** The accounts that replied to it directly, except with a followers-only reply. */
+  readonly replies: number;
+  readonly hasMedia: boolean;
+  readonly topics: readonly string[];
+  readonly data: Data | null;
+  /** How it became a candidate. Clients get this as `FeedEdge.reason`. */
+  readonly reason: FeedReason;
+  /** How many users whom the viewer follows have recently liked it. It is 0 unless the feed has the source `liked`. */
+  readonly likedByFollows: number;
+  /** Whether it is among the viewer's recent likes. */
+  readonly viewerLikes: boolean;
+  /** Whether the viewer wrote it. */
+  readonly isOwn: boolean;
+  /** Whether the viewer follows the author. */
+  readonly viewerFollows: boolean;
+  /** Whether the author follows the viewer. */
+  readonly followsViewer: boolean;
 }
 
 /** A post as it would be published. */

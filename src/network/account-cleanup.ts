@@ -8,6 +8,7 @@ import { applyRemovals } from '../projections/tables/row-fold.ts';
 import type { Table } from '../projections/tables/table.ts';
 import { authorIndexOrder } from './content/posts/tables.ts';
 import { releaseRemovedPosts } from './content/removals/hiding.ts';
+import { refreshPopularPosts } from './feeds/ranked/popularity/popular-posts.ts';
 
 // A deleted account is hidden immediately (identity/accounts/inactive-accounts.ts). Its rows may be numerous, so they are removed in steps
 // between event batches. Each step applies synthetic events, such as PostUnliked, that undo some of the user's actions and other users'
@@ -103,8 +104,12 @@ export function accountCleanup(tables: readonly Table[]): CleanUp {
       const rows = await query<UndoRow>('rows of leaving', selectRowsToUndo, user);
       const events = rows.map((row) => ({ event: toUndoEvent(row), context: { user: row.user_id, time: 0, place: Number(place) } }));
       await applyRemovals(session, schema, tables, events);
-      // Pipeline this statement instead of waiting for its result, to avoid delaying other users' events.
-      if (rows.length > 0) await runAll(session, [statement('notifications of leaving', deleteSomeNotifications, user)]);
+      const refresh = refreshPopularPosts(
+        schema,
+        events.map(({ event }) => event),
+      );
+      // Pipeline these statements instead of waiting for their results, to avoid delaying other users' events.
+      if (rows.length > 0) await runAll(session, [...refresh, statement('notifications of leaving', deleteSomeNotifications, user)]);
       else if (
         (await query('notifications of leaving', deleteSomeNotifications, user)).length === 0 &&
         (await query('traces of leaving', deleteSomeTraces, user)).length === 0

@@ -82,6 +82,7 @@ export { directoryFeature } from './feeds/directory/feature.ts';
 export { emailDigestsFeature } from './feeds/email-digests/feature.ts';
 export { listsFeature } from './feeds/lists/feature.ts';
 export { notificationsFeature } from './feeds/notifications/feature.ts';
+export { rankedFeedsFeature } from './feeds/ranked/feature.ts';
 export { searchFeature } from './feeds/search/feature.ts';
 export { suggestionsFeature } from './feeds/suggestions/feature.ts';
 export { timelinesFeature } from './feeds/timelines/feature.ts';

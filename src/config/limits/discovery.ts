@@ -35,6 +35,34 @@ export const discoveryLimits = {
   /** How long a page without a preview is not fetched again. */
   previewFailureCachedMs: 10 * 60_000,
 
+  // ---- Ranked feeds
+  /** Candidates that a feed ranks. Its sources share them equally. */
+  feedCandidatesMax: 1_000,
+  /** Sources of an extension's feed. */
+  feedSourcesMax: 10,
+  /** Feeds that one request can rank. Later pages do not count. */
+  feedsPerRequestMax: 10,
+  /** Followed users whose likes the source `liked` reads. They are the most recently followed ones. */
+  feedLikersMax: 200,
+  /** Newest likes of the viewer that a feed's score function knows about. */
+  feedViewerLikesMax: 500,
+  /** How long a gateway reuses the candidates of the source `popular`. A request with a later `atLeast` reads them again. */
+  feedSiteCachedMs: 10_000,
+  /** Time that an extension's score function can take for all candidates of one request. */
+  feedScoringTimeoutMs: 500,
+  /** How long a gateway refuses to rank a feed whose score function was too slow. */
+  feedPauseMs: 10_000,
+  /** Accounts whose replies count toward a post's rank. */
+  rankedRepliersMax: 500,
+  /** Replies that the order `BEST` ranks. All others follow, oldest first. */
+  bestRepliesMax: 200,
+  /** How long the cursors of a feed, or of the order `BEST`, stay valid after the first page. */
+  rankingLifetimeMs: 2 * 3_600_000,
+  /** Stored rankings per user, for feeds and again for replies. The oldest then expire early. */
+  rankingsPerUserMax: 300,
+  /** Stored rankings of all visitors together, for feeds and again for replies. Visitors who get the same order share one. */
+  rankingsOfVisitorsMax: 5_000,
+
   // ---- Trends
   /** Accounts that must use a hashtag, or like or repost a post, before it trends. One person cannot start a trend, but a small site has some. */
   trendAccountsMin: 2,

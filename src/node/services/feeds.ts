@@ -5,6 +5,8 @@ import { markReadByReaction } from '../../network/feeds/channel-activity/mark-re
 import { ChannelWatchers } from '../../network/feeds/channel-activity/watchers.ts';
 import { createReadMarkers } from '../../network/feeds/notifications/read-markers.ts';
 import { ReadWatchers } from '../../network/feeds/notifications/read-watchers.ts';
+import { SiteCandidates } from '../../network/feeds/ranked/candidates/site-cache.ts';
+import { RankingStore } from '../../network/feeds/ranked/rankings/store.ts';
 import { SearchIndexReader } from '../../network/feeds/search/index-reader.ts';
 import { PopularityCache } from '../../network/feeds/search/popular.ts';
 import { createTimelineReads } from '../../network/feeds/timelines/reads.ts';
@@ -13,7 +15,10 @@ import { startWebPush } from '../../network/feeds/web-push/web-push.ts';
 import type { JobServices } from '../../network/model/jobs/job.ts';
 import { type Wiring, internetFor } from './wiring.ts';
 
-type Earlier = Pick<JobServices, 'settings' | 'numericIds' | 'siteKey' | 'about' | 'outbound' | 'health' | 'mutedWords' | 'dashboard'>;
+type Earlier = Pick<
+  JobServices,
+  'readModel' | 'settings' | 'numericIds' | 'siteKey' | 'about' | 'outbound' | 'health' | 'mutedWords' | 'dashboard'
+>;
 type TimelineServices = Pick<JobServices, 'timelinePages' | 'hydration' | 'liveFeed' | 'liveUpdates' | 'postWatchers'>;
 type FeedsServices = TimelineServices &
   Pick<
@@ -26,6 +31,8 @@ type FeedsServices = TimelineServices &
     | 'webPush'
     | 'pushNotifier'
     | 'popular'
+    | 'rankings'
+    | 'siteCandidates'
     | 'searchIndex'
     | 'suggested'
   >;
@@ -59,6 +66,8 @@ export function startFeeds(wiring: Wiring, earlier: Earlier): FeedsServices {
     webPush,
     pushNotifier: webPush,
     popular,
+    rankings: new RankingStore(ports.database, ports.clock),
+    siteCandidates: new SiteCandidates(earlier.readModel, ports.clock),
     searchIndex: new SearchIndexReader(engine),
     suggested: config.suggested,
   };

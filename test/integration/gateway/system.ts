@@ -18,6 +18,7 @@ import { createRegistrationModeStore } from '../../../src/network/identity/regis
 import { createAbout } from '../../../src/network/instance/about/about.ts';
 import { SearchIndexReader } from '../../../src/network/feeds/search/index-reader.ts';
 import { PopularityCache } from '../../../src/network/feeds/search/popular.ts';
+import { RankingStore } from '../../../src/network/feeds/ranked/rankings/store.ts';
 import { MutedWords } from '../../../src/network/graph/filters/muted-words.ts';
 import { createReadMarkers } from '../../../src/network/feeds/notifications/read-markers.ts';
 import { Loaders } from '../../../src/network/model/loaders.ts';
@@ -142,6 +143,9 @@ export async function startSystem(
     mutedWords,
     searchIndex: new SearchIndexReader({ database, logId: log.id, caughtUp, clock: systemClock }),
     popular: new PopularityCache(database, systemClock),
+    rankings: new RankingStore(database, systemClock),
+    siteCandidates: {} as NetworkServices['siteCandidates'],
+    extensionFeeds: new Map(),
     timelinePages: timelines.timelinePages,
     // These tests use no subscriptions.
     liveFeed: {} as LiveFeed,

@@ -12,13 +12,24 @@ export const replies = readModelTable({
     place: 'bigint not null',
     // Null only until the end of a replay.
     thread_id: 'uuid',
+    // The author, if the reply counts in rankings. A reply to oneself does not, nor does one that the parent's readers may be unable to read.
+    replier_id: 'uuid',
   },
   key: ['post_id'],
-  indexes: { replies_by_parent: '(parent_id, place)', replies_by_thread: '(thread_id, place)' },
-  addedBy: {
-    PostCreated: rowsIfPostHas(['parent'], ({ postId }, _, parent) => ({ post_id: postId, parent_id: parent.postId, thread_id: null })),
+  indexes: {
+    replies_by_parent: '(parent_id, place)',
+    replies_by_thread: '(thread_id, place)',
+    repliers_by_parent: '(parent_id, replier_id) where replier_id is not null',
   },
-  completedBy: `select post_id, parent_id, place, ${threadOf('batch.post_id', 'schema')} from batch`,
+  addedBy: {
+    PostCreated: rowsIfPostHas(['parent'], ({ postId, details }, { user }, parent) => ({
+      post_id: postId,
+      parent_id: parent.postId,
+      thread_id: null,
+      replier_id: user !== parent.authorId && (isPublicOrUnlisted(details) || details?.channel) ? user : null,
+    })),
+  },
+  completedBy: `select post_id, parent_id, place, ${threadOf('batch.post_id', 'schema')}, replier_id from batch`,
   completedAfterLoad: 'true',
   removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }), ReplyDetached: ({ postId }) => ({ post_id: postId }) },
   appendedByReplay: true,

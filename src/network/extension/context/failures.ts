@@ -8,8 +8,8 @@ export class WrongUsage extends Error {
 export class CallTimedOut extends Error {
   override readonly name = 'CallTimedOut';
 
-  constructor() {
-    super(`it did not finish within ${limits.extensionCallTimeoutMs / 1_000} seconds`);
+  constructor(message = `it did not finish within ${limits.extensionCallTimeoutMs / 1_000} seconds`) {
+    super(message);
   }
 }
 

@@ -11,6 +11,10 @@ const openKey = '00000000-0000-0000-0000-000000000000';
 
 export const accessKeyOf = ({ id, open }: PostChannel): string => (open ? openKey : id);
 
+/** `accessKeyOf` as text, for a row of `posts` that is in a channel. */
+export const accessKeySql = (post: string): string =>
+  `case when ${post}.in_open_channel then '${openKey}' else ${post}.channel_id::text end`;
+
 /** An SQL array of the viewer's keys. It also has the ids of their open channels, because leaving those out would cost more than it saves. */
 export const accessKeysOf = (viewer: UserSql): string =>
   `('${openKey}'::uuid || array(select followee from ${live}.follows where follower = ${viewer} and ${isChannel('followee')}))`;

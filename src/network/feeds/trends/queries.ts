@@ -1,15 +1,13 @@
 import { limits } from '../../../config/limits.ts';
-import type { LogId, UserId } from '../../../events/ids.ts';
-import { plainArray, textArray, type Queryable } from '../../../projections/postgres/database.ts';
+import type { UserId } from '../../../events/ids.ts';
+import { textArray, type Queryable } from '../../../projections/postgres/database.ts';
 import { findUsualSpelling, spellingSampleSize } from '../../../text/entities.ts';
 import { live } from '../../model/sql/live-schema.ts';
-import type { PostId } from '../../model/values/post-id.ts';
-import { postColumns, postRow, type PostColumns, type PostRow } from '../../model/rows/post-row.ts';
 import { hiddenFrom } from '../../visibility/accounts-sql.ts';
 import { isListedFor } from '../../visibility/sql.ts';
 import type { Trend } from './events.ts';
 import type { RankedHashtag } from './ranking.ts';
-import { canPostTrend, isCountedAccount, isRemoved } from './rules.ts';
+import { isCountedAccount, isRemoved } from './rules.ts';
 import { keyOf } from './table.ts';
 
 export interface TrendingHashtag extends RankedHashtag {
@@ -39,20 +37,6 @@ export async function filterHashtags(db: Queryable, viewer: UserId | null, ranke
     const usual = findUsualSpelling(hashtag.key, textsByKey.get(hashtag.key) ?? []);
     return usual ? { ...hashtag, tag: usual.name, name: usual.spelling } : [];
   });
-}
-
-/** Reads the posts that can still trend and that the viewer can see, in the given order. */
-export async function filterPosts(db: Queryable, logId: LogId, viewer: UserId | null, ids: readonly PostId[]): Promise<PostRow[]> {
-  const rows = await db.query<PostColumns>({
-    name: 'trending-posts',
-    text: `with ${hiddenFrom('$1::uuid')}
-      select ${postColumns} from unnest($2::uuid[]) with ordinality as ranked (id, rank)
-        cross join lateral (select * from ${live}.posts where posts.id = ranked.id and ${isShown} and ${canPostTrend} offset 0) post
-        join ${live}.users on users.id = post.author_id
-      order by rank`,
-    values: [viewer, plainArray(ids)],
-  });
-  return rows.map((row) => postRow(logId, row));
 }
 
 export async function isTrendRemoved(db: Queryable, trend: Trend): Promise<boolean> {

@@ -40,6 +40,10 @@ export type DirectoryOrder = 'ACTIVE' | 'NEW';
 
 export type DomainSeverity = 'SUSPEND' | 'LIMIT' | 'NONE' | 'ALLOW';
 
+export type FeedPeriod = 'DAY' | 'WEEK' | 'MONTH';
+
+export type FeedReason = 'FOLLOWED' | 'REPOSTED' | 'LIKED' | 'POPULAR' | 'RECENT';
+
 export type FilterAction = 'WARN' | 'BLUR' | 'HIDE';
 
 export type FilterContext = 'HOME' | 'NOTIFICATIONS' | 'PUBLIC' | 'THREAD' | 'ACCOUNT';
@@ -390,6 +394,13 @@ export interface EnsureUserInput {
   readonly handle?: string | null;
   readonly name?: string | null;
   readonly data?: object | string | number | boolean | null;
+}
+
+export interface FeedSource {
+  readonly home?: boolean | null;
+  readonly channel?: string | null;
+  readonly tag?: string | null;
+  readonly user?: string | null;
 }
 
 export interface FilterKeywordInput {
@@ -1359,6 +1370,16 @@ export interface ObjectTypes {
     readonly user?: Source<'User'> | null;
     readonly userErrors: ReadonlyArray<Source<'UserError'>>;
   };
+  FeedConnection: {
+    readonly edges: ReadonlyArray<Source<'FeedEdge'>>;
+    readonly pageInfo: Source<'PageInfo'>;
+  };
+  FeedEdge: {
+    readonly cursor: string;
+    readonly node: Source<'Post'>;
+    readonly reason: FeedReason;
+    readonly reasonUser?: Source<'User'> | null;
+  };
   FeedEvent: {
     readonly data: object | string | number | boolean;
     readonly externalId?: string | null;
@@ -2148,6 +2169,7 @@ export interface ObjectTypes {
     readonly email?: Source<'Email'> | null;
     readonly emailDigests: boolean;
     readonly emailDigestsIncludeChannels: boolean;
+    readonly feed: Source<'FeedConnection'>;
     readonly filters: ReadonlyArray<Source<'Filter'>>;
     readonly followRequests: Source<'UserConnection'>;
     readonly followedTags: ReadonlyArray<string>;
@@ -3425,6 +3447,15 @@ export interface FieldArguments {
     readonly atLeast?: Position | null;
   };
   'Query.emailDigestsIncludeChannels': {
+    readonly atLeast?: Position | null;
+  };
+  'Query.feed': {
+    readonly name: string;
+    readonly source?: FeedSource | null;
+    readonly period?: FeedPeriod | null;
+    readonly includeChannels: boolean | null;
+    readonly first?: number | null;
+    readonly after?: string | null;
     readonly atLeast?: Position | null;
   };
   'Query.filters': {

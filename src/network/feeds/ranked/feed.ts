@@ -1,0 +1,39 @@
+import type { FeedPeriod, FeedSource } from '../../../../bin/extension.d.ts';
+import type { UserId } from '../../../events/ids.ts';
+import type { Context } from '../../model/context.ts';
+import type { DataJson } from '../../model/values/data.ts';
+import type { Tally } from './popularity/tally.ts';
+import type { RankedPost } from './rankings/ranking.ts';
+
+/** A built-in feed, or one that an extension declares. */
+export interface Feed {
+  readonly sources: readonly FeedSource[];
+  /** The default period. Without one, posts of any age can be among a source's newest. */
+  readonly period?: FeedPeriod | undefined;
+  /** Takes only the popular posts of each source, and not its newest. */
+  readonly onlyPopular?: boolean;
+  /** Loads `Candidate.data`, which can be large. */
+  readonly readsData?: boolean;
+  /** The most posts by one author among any 20 consecutive ones. */
+  readonly postsPerAuthor?: number | undefined;
+  /** Returns one score for each candidate, or null to leave it out. Equal scores keep the order of the candidates, which is newest first. */
+  score(context: Context, candidates: readonly Candidate[]): Promise<readonly (number | null)[]>;
+}
+
+/** A post that a source has found. */
+export interface FoundPost extends RankedPost {
+  /** How many of the users whom the viewer follows have recently liked it. */
+  readonly likedByFollows: number;
+}
+
+/** A post that may be ranked. It is never a reply. */
+export interface Candidate extends FoundPost, Tally {
+  readonly authorId: UserId;
+  readonly channelId: UserId | null;
+  /** Milliseconds since the epoch. */
+  readonly createdAt: number;
+  readonly hasMedia: boolean;
+  /** Separated by spaces. */
+  readonly topics: string | null;
+  readonly data: DataJson | null;
+}
