@@ -25,7 +25,22 @@ import { readZip } from '../support/zip.ts';
  * Values for arguments, keyed by `field.argument` or `argument`, and for paths, keyed by `segment/:name` or `:name`. `others` is the
  * fallback.
  */
-export type Values = Readonly<Record<string, readonly (string | number | boolean)[]>>;
+export type Values = Readonly<Record<string, readonly (string | number | boolean | Literal)[]>>;
+
+/** An argument in GraphQL's syntax, such as an input object. */
+interface Literal {
+  readonly literal: string;
+}
+
+/** Asks for each built-in feed with each source. The default period covers everything that a test writes. */
+export function feedValues(sources: readonly string[]): Values {
+  return {
+    'feed.name': ['top', 'for-you'],
+    'feed.period': [],
+    'feed.includeChannels': [true],
+    'feed.source': ['home: true', 'tag: "moth"', 'user: "ada"', ...sources].map((source) => ({ literal: `{ ${source} }` })),
+  };
+}
 
 const schema = buildSchema(readSchemaText());
 
@@ -93,7 +108,7 @@ function callsOf({ name, args }: GraphQLField<unknown, unknown>, values: Values)
   const choicesOf = (argument: GraphQLArgument): string[] => {
     const type = getNamedType(argument.type);
     const known = values[`${name}.${argument.name}`] ?? values[argument.name];
-    const all = isEnumType(type) ? type.getValues().map((value) => value.name) : known?.map((value) => JSON.stringify(value));
+    const all = isEnumType(type) && known?.length !== 0 ? type.getValues().map((value) => value.name) : known?.map(toArgument);
     const given = all?.map((value) => `${argument.name}: ${value}`);
     if (!isRequiredArgument(argument)) return ['', ...(given ?? [])];
     return given ?? values['others']!.map((value) => `${argument.name}: "${value}"`);
@@ -105,6 +120,8 @@ function callsOf({ name, args }: GraphQLField<unknown, unknown>, values: Values)
     .map((given) => (given.trim() === '' ? name : `${name}(${given.trim()})`));
 }
 
+const toArgument = (value: Values[string][number]): string => (typeof value === 'object' ? value.literal : JSON.stringify(value));
+
 /** `kinds` overrides the arguments that add kinds of notification, and each of those would double the number of requests. */
 const isRedundant = (given: string): boolean => /\bkinds:/.test(given) && /\b(include\w+|groupThreads):/.test(given);
 
@@ -114,7 +131,7 @@ export function pathsOf(values: Values, search: string): string[] {
     const [, before, name] = /^(.*?)(:\w+|\*)/.exec(segment) ?? [];
     if (name === undefined) return [segment];
     const known = values[`${all[at - 1]}/${name}`] ?? values[name] ?? values['others']!;
-    return known.map((value) => `${before}${value}`);
+    return known.map((value) => `${before}${value as string}`);
   };
   const paths = [...routes]
     .filter((route) => !/\/streaming|\.(js|css|woff2|png)$/.test(route))

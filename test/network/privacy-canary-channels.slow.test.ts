@@ -11,7 +11,7 @@ import { startSmtpServer, type SmtpServer } from '../support/smtp-server.ts';
 import { signUp, userClient, type CreatedPost, type UserClient } from '../support/user-client.ts';
 import { eventually } from '../support/wait-for.ts';
 import { startWholeSystem, type WholeSystem } from '../support/whole-system.ts';
-import { fieldsOf, forgetRoutes, pathsOf, walk, type Values } from './canary-walk.ts';
+import { feedValues, fieldsOf, forgetRoutes, pathsOf, walk, type Values } from './canary-walk.ts';
 import { createLink } from './content/channel-links/links.ts';
 
 // The canary test for private channels. Ada manages two, and writes in them. Outsiders must find none of their posts or images, and must not
@@ -187,6 +187,7 @@ function valuesFor({ handle }: UserClient): Values {
     'feed/:user_id': [handle, channelIds[0]!],
     'media/:id': secretPosts.flatMap(({ media }) => media.map(({ id }) => id)),
     ':variant': ['small'],
+    ...feedValues(['user: "fellow"', ...channelIds.map((id) => `channel: "${id}"`)]),
     url: secretPosts.map(({ url }) => url),
   };
 }

@@ -3,7 +3,7 @@ import { upload } from '../support/images.ts';
 import { serverKey } from '../support/server-api.ts';
 import { signUp, userClient, type CreatedPost, type UserClient } from '../support/user-client.ts';
 import { readAll } from '../support/whole-log.ts';
-import { fieldsOf, forgetRoutes, pathsOf, walk, type Values } from './canary-walk.ts';
+import { feedValues, fieldsOf, forgetRoutes, pathsOf, walk, type Values } from './canary-walk.ts';
 import { type WholeSystem, startWholeSystem } from '../support/whole-system.ts';
 import { comparable, copyWith, processSpecific } from '../support/other-world.ts';
 import { eventually } from '../support/wait-for.ts';
@@ -80,6 +80,7 @@ beforeAll(async () => {
     'accounts/:id': [await numberOfUser('ada'), await numberOfUser('fan')],
     'media/:id': [media[0]!.id],
     ':variant': ['small'],
+    ...feedValues([`channel: "${channel}"`]),
     includeChannels: [true],
     includeModeration: [true],
     url: gone.map((post) => post.url),

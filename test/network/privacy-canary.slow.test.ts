@@ -18,7 +18,7 @@ import { userClient, signUp, type UserClient, type CreatedPost } from '../suppor
 import { formOf, sample, upload } from '../support/images.ts';
 import { eventually } from '../support/wait-for.ts';
 import { startWholeSystem, type WholeSystem } from '../support/whole-system.ts';
-import { declaredRoutes, fieldsOf, forgetRoutes, pathsOf, walk, type Values } from './canary-walk.ts';
+import { declaredRoutes, feedValues, fieldsOf, forgetRoutes, pathsOf, walk, type Values } from './canary-walk.ts';
 import { comparable, copyWith, processSpecific } from '../support/other-world.ts';
 import { readAll } from '../support/whole-log.ts';
 
@@ -122,6 +122,7 @@ function valuesFor({ handle }: UserClient): Values {
     'feed/:user_id': [handle],
     'media/:id': secretPosts.flatMap(({ media }) => media.map(({ id }) => id)),
     ':variant': ['small'],
+    ...feedValues([`channel: "${openChannelId}"`]),
     url: secretPosts.map(({ url }) => url),
   };
 }

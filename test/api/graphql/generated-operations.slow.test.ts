@@ -127,7 +127,7 @@ test(`any query and mutation, as anybody ${again}`, async () => {
 
 /** What anybody may ask for. All the rest is somebody's own. */
 const open = new Set(
-  `node viewer viewerRole user post posts postByUrl publicTimeline search hashtagTimeline followsTag suggestions trendingHashtags trendingPosts
+  `node viewer viewerRole user post posts postByUrl publicTimeline search hashtagTimeline followsTag suggestions trendingHashtags trendingPosts feed
     resolve statistics cluster channel channels mayCreateChannels channelTimeline inviterName channelLink
   uploadLimits staff userTimeline throughput threadChanges postChanges postStates
   about registrationOpen invitationValid register login loginByLink recoverAccount beginPasskeyLogin loginByPasskey

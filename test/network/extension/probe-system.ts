@@ -24,7 +24,7 @@ export function useProbeSystem() {
     for (const url of site.system.urls) await eventually(() => gql(url, '{ user(handle: "ada") { extNotes } }'), 'the tables are built');
   });
   beforeEach(() => () => {
-    probe.resolve = probe.beforePost = undefined;
+    probe.resolve = probe.beforePost = probe.feed = undefined;
     logged.length = 0;
   });
   afterAll(() => site.system?.stop());

@@ -1,9 +1,14 @@
-import type { Extension, Resolver } from '../../../bin/extension.d.ts';
+import type { Extension, Feed, Resolver } from '../../../bin/extension.d.ts';
 
 /** The code that a test wants the extension to run. */
-export const probe: { resolve?: Resolver; beforePost?: Extension['beforePost'] } = {};
+export const probe: { resolve?: Resolver; beforePost?: Extension['beforePost']; feed?: Partial<Feed> } = {};
 
 const resolve: Resolver = (...args) => probe.resolve?.(...args);
+const probeFeed: Feed = {
+  sources: ['home', 'liked', 'popular'],
+  load: (...args) => probe.feed?.load?.(...args),
+  score: (...args) => (probe.feed?.score ? probe.feed.score(...args) : 1),
+};
 const types = ['Int', 'Long', 'Float', 'String', 'DateTime', 'JSON', 'Post', 'User', 'RecordPayload'];
 
 // oxlint-disable-next-line import/no-default-export -- the extension API requires it
@@ -15,6 +20,7 @@ export default {
     lengths: { from: 'posts', columns: { length: 'integer' }, map: (post) => ({ length: post.text.length }) },
     notes: { from: 'records:notes', columns: { note: 'text' }, map: (record) => ({ note: record.data?.['note'] }) },
   },
+  feeds: { probe: probeFeed, 'also-probe': probeFeed },
   typeDefs: `
     type ExtItem { post: Post, at: DateTime, total: Long!, items: [ExtItem!] }
     type ExtNotePayload { position: Position, userErrors: [UserError!]!, post: Post }

@@ -42,6 +42,7 @@ const exemptions = {
   'feeds/notifications/of-threads.ts': 'selects candidates with `canBeNotifiedOf`, and rules-sql.ts checks them again',
   'feeds/notifications/source.ts': 'evaluates a condition that its caller supplies',
   'feeds/post-states/queries.ts': 'returns ids; the posts are then loaded for each viewer',
+  'feeds/ranked/candidates/queries.ts': 'finds candidates, and loads them with `isShownInFeed`',
   'feeds/search/match.ts': 'reads only the position of the newest post',
   'feeds/search/queries.ts': 'each index in post-indexes.ts supplies its rule',
   'feeds/search/search-hashtags.ts': 'only public posts have hashtag rows',

@@ -5,6 +5,7 @@ import { createChannelMembers } from './channel-activity.ts';
 import { createArchive, growArchive } from './channel-search.ts';
 import { channelAccounts, createChannels, growChannels } from './channels.ts';
 import { growNotificationKinds } from './notification-kinds.ts';
+import { buryClassics, createClassics } from './ranked-feeds.ts';
 import type { Site } from './site.ts';
 import { growChannelCases } from './channel-cases.ts';
 import { createFloodedChannel, floodChannel } from './removals.ts';
@@ -83,6 +84,7 @@ export async function createOwners(site: Site): Promise<void> {
   await createChannels(site);
   await createChannelMembers(site);
   await createFollowedThreads(site);
+  await createClassics(site);
   await createArchive(site);
   await createFloodedChannel(site);
 }
@@ -123,6 +125,7 @@ export async function growCollections(site: Site, size: number): Promise<void> {
 
   await growNotificationKinds(site, step);
   await growFollowedThreads(site, step);
+  await buryClassics(site, step);
 
   const byStar = (postId: string | undefined) => ({ postId: postId!, authorId: idOf('star') });
   await step((fan) => post(fan, { inReplyTo: byStar(ids['post']) }));

@@ -6,6 +6,7 @@ import { graphqlProbes } from './graphql-probes.ts';
 import { mutationProbes } from './mutation-probes.ts';
 import { disableAutovacuum, planAsLargeSite } from './planner.ts';
 import type { Probe } from './probe.ts';
+import { rankedFeedProbes } from './ranked-feeds.ts';
 import { routeProbes } from './route-probes.ts';
 import { Site } from './site.ts';
 import { removalProbes } from './removals.ts';
@@ -21,6 +22,7 @@ export const probes: readonly Probe[] = [
   ...channelSearchProbes,
   ...removalProbes,
   ...threadFollowProbes,
+  ...rankedFeedProbes,
   ...routeProbes,
   ...mutationProbes,
 ];
