@@ -1,7 +1,6 @@
 // The product's own API. Everything else goes directly from the browser to Starling.
 import express from 'express';
 import { StarlingError } from 'starling-client';
-import { createRanking } from './ranking.js';
 import { requireLogin, users } from './users.js';
 
 // The browser only gives kudos. With this scope, its token cannot post, send messages or change the user's name.
@@ -16,7 +15,6 @@ const CreateRun = `mutation ($input: CreatePostInput!) {
 
 /** @param {import('starling-client').ServerClient} client */
 export function apiRoutes(client, starlingUrl) {
-  const ranking = createRanking(client);
   const routes = express.Router();
   routes.get('/config', (request, response) => response.json({ starlingUrl, users }));
   routes.use(requireLogin, express.json());
@@ -34,8 +32,6 @@ export function apiRoutes(client, starlingUrl) {
     const { createPost } = await client.asUser(user.id).request(CreateRun, { input: { text, mentions: [], data: { run: { meters } } } });
     return response.json({ position: createPost.position });
   });
-
-  routes.get('/ranking', async (request, response) => response.json({ ids: await ranking.top(20) }));
 
   routes.use((error, request, response, next) => {
     if (error instanceof StarlingError && error.userErrors.length > 0) response.status(422).json({ message: error.userErrors[0].message });

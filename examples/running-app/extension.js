@@ -1,4 +1,4 @@
-// Runs inside Starling. It adds the leaderboard, kudos and a rule against advertising.
+// Runs inside Starling. It adds the feed, the leaderboard, kudos and a rule against advertising.
 
 /** @type {import('starling/extension').Extension} */
 export default {
@@ -14,6 +14,19 @@ export default {
       map: ({ data }) => (data?.run ? { meters: data.run.meters } : null),
     },
     kudos: { from: 'records:kudos', columns: {}, map: () => ({}) },
+  },
+
+  feeds: {
+    runs: {
+      sources: ['popular'],
+      async load(posts, { sql }) {
+        const ids = posts.map(({ id }) => id);
+        const rows = await sql('select post_id, count(*)::int from kudos where post_id = any($1) group by post_id', [ids]);
+        return new Map(rows.map((row) => [row.post_id, row.count]));
+      },
+      // Each kudos counts as much as 5 km, and a score halves every day.
+      score: ({ id, data, ageHours }, kudos) => (data?.run ? (data.run.meters + 5000 * (kudos.get(id) ?? 0)) / 2 ** (ageHours / 24) : null),
+    },
   },
 
   typeDefs: `

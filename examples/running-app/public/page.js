@@ -1,11 +1,15 @@
 import { createClient } from 'starling-client';
 
-const Page = `query ($ids: [ID!]!) {
-  posts(ids: $ids, forFeed: true) {
-    id text data
-    author { name data }
-    extKudos { count givenByViewer }
-    replies(first: 3) { edges { node { text author { name } } } }
+const Page = `{
+  feed(name: "runs", first: 20) {
+    edges {
+      node {
+        id text data
+        author { name data }
+        extKudos { count givenByViewer }
+        replies(first: 3) { edges { node { text author { name } } } }
+      }
+    }
   }
   extWeeklyLeaderboard { meters user { name } }
 }`;
@@ -38,11 +42,9 @@ let latestRefresh = 0;
 
 async function refresh() {
   const thisRefresh = ++latestRefresh;
-  const { ids } = await callServer('GET', '/api/ranking');
-  const { posts, extWeeklyLeaderboard } = await client.request(Page, { ids });
+  const { feed, extWeeklyLeaderboard } = await client.request(Page);
   if (thisRefresh !== latestRefresh) return;
-  // A post is null if this user may not see it, or has muted it.
-  find('#runs').replaceChildren(...posts.filter(Boolean).map(renderRun));
+  find('#runs').replaceChildren(...feed.edges.map(({ node }) => renderRun(node)));
   const ranks = extWeeklyLeaderboard.filter(({ user }) => user);
   find('#leaderboard').replaceChildren(...ranks.map(({ user, meters }) => create('li', `${user.name} `, create('b', distance(meters)))));
 }
