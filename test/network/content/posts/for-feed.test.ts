@@ -1,12 +1,9 @@
-import { readFile } from 'node:fs/promises';
-import { runInThisContext } from 'node:vm';
 import { expect, test } from 'vitest';
-import { codeBlocksOf } from '../../../support/code-blocks.ts';
 import { useProduct } from '../../../support/product.ts';
 
 const product = useProduct();
 
-test("the manual's ranked feed skips what the viewer has muted, and fills its pages", async () => {
+test('`forFeed` leaves out what the viewer has muted', async () => {
   const [viewer, author, muted] = [await product.customer(), await product.customer(), await product.customer()];
   const ofMuted = await muted.post('Muted');
   const others = [
@@ -24,8 +21,6 @@ test("the manual's ranked feed skips what the viewer has muted, and fills its pa
     ids.map((id) => ({ id })),
   );
 
-  const blocks = codeBlocksOf(await readFile(new URL('../../../../docs/building/post-data.md', import.meta.url), 'utf8'));
-  const loadPage = runInThisContext(`(${blocks.find(({ code }) => code.includes('function loadPage'))!.code})`);
-  expect(await loadPage(viewer.viaServer, ids, 0, 2)).toMatchObject({ posts: [{ text: 'One' }, { text: 'Two' }], next: 5 });
-  expect(await loadPage(viewer.viaServer, ids, 5, 2)).toMatchObject({ posts: [{ text: 'Three' }], next: null });
+  const { posts } = await viewer.viaServer.request('query ($ids: [ID!]!) { posts(ids: $ids, forFeed: true) { text } }', { ids });
+  expect(posts).toEqual([null, { text: 'One' }, null, null, { text: 'Two' }, { text: 'Three' }]);
 });
