@@ -75,6 +75,12 @@ function pageSql(list: List, range: PageRange, limitAt: number) {
   };
 }
 
+/** The parts of a condition for `List.entries`, for a query that has to step through an index itself. The last two may be absent from it. */
+export function splitCondition(condition: string): { readonly bounds: string; readonly order: Order; readonly limit: string } {
+  const [bounds, rest = ''] = condition.split(' order by place');
+  return { bounds: bounds!, order: rest.startsWith(' desc') ? 'desc' : 'asc', limit: rest.split(' limit ')[1] ?? 'all' };
+}
+
 /** Reads one page. `values` are bound to the parameters from `$3` onward. */
 export async function readPage<Found extends object, Row>(
   db: Queryable,

@@ -174,6 +174,8 @@ function valuesFor({ handle }: UserClient): Values {
     ...each('* :part message.id conversation.id', ['none']),
     others: ['moth', ids.at(-1)!, numbers.at(-1)!],
     includeChannels: [true],
+    onlyMedia: [true],
+    topic: ['moth'],
     includeModeration: [true],
     groupThreads: [true],
     includeReplies: [true],
@@ -316,12 +318,14 @@ test.for(Object.keys(allowedCanaries))('queries, routes, exports and log lines l
   expect(secretsIn(logLines.join())).toEqual([]);
 });
 
-test('search, hashtag timelines, unread marks and followed threads show a member the secrets that the crawl looks for', async () => {
+test('search, timelines, profiles, unread marks and followed threads show a member the secrets that the crawl looks for', async () => {
   const requests = requestsOf(readerOf('member'));
   for (const field of [
     /^search\(.*includeChannels/,
     /^search\(.*channel:/,
     /^hashtagTimeline\(.*includeChannels/,
+    /^user\(.*posts\(.*includeChannels/,
+    /^homeTimeline\(.*topic/,
     /viewerActivity/,
     /^notifications\(.*groupThreads/,
   ]) {

@@ -82,6 +82,8 @@ beforeAll(async () => {
     ':variant': ['small'],
     ...feedValues([`channel: "${channel}"`]),
     includeChannels: [true],
+    onlyMedia: [true],
+    topic: ['moth'],
     includeModeration: [true],
     url: gone.map((post) => post.url),
     since: [since],

@@ -16,10 +16,14 @@ export interface DirectPost {
   /** Makes it a post that was fetched or imported, with this date. */
   readonly historyAt?: number;
   readonly details?: object;
-  /** The id of a private channel. */
+  /** The id of a channel, which is private unless `isOpen` is set. */
   readonly channel?: string;
+  readonly isOpen?: boolean;
   readonly inReplyTo?: { readonly postId: string; readonly authorId: string };
 }
+
+/** It has no files. */
+export const randomImage = () => ({ id: randomBytes(16).toString('hex'), width: 1, height: 1, animated: false, blurhash: '000000' });
 
 /** Sends commands without a gateway, which is cheaper, and needs no peer for a remote user. Users are named by their handles. */
 export function directWrites(node: Node) {
@@ -47,7 +51,7 @@ export function directWrites(node: Node) {
       const details = {
         ...more.details,
         ...(handle.includes('@') && { remote: { uri, url: uri } }),
-        ...(hasMedia && { media: [{ id: randomBytes(16).toString('hex'), width: 1, height: 1, animated: false, blurhash: '000000' }] }),
+        ...(hasMedia && { media: [randomImage()] }),
       };
       const origin = historyAt === undefined ? { type: 'CreatePost' } : { type: 'ImportPost', history: { publishedAt: historyAt } };
       await send(handle, {
@@ -56,7 +60,7 @@ export function directWrites(node: Node) {
         text,
         inReplyTo,
         closed: false,
-        ...(channel && { channel: { id: channel } }),
+        ...(channel && { channel: { id: channel, ...(more.isOpen && { open: true }) } }),
         ...(Object.keys(details).length > 0 && { details }),
       });
       return postId;

@@ -16,6 +16,15 @@ export const isOnChannelsTimeline = 'in_channel and not history';
 
 export const isChannelsHistory = 'in_channel and history';
 
+/**
+ * The same posts as the previous two conditions, for the indexes by author and channel. The different text keeps PostgreSQL from using an index by
+ * channel instead, in which it would skip over all other authors.
+ */
+export const isInAuthorsChannels = {
+  regular: 'channel_id is not null and not history',
+  history: 'channel_id is not null and history',
+} as const;
+
 /** It leaves out the channel's history, which must never count as new. */
 export const isInChannel = (channel: string): string => `${isOnChannelsTimeline} and channel_id = ${channel}`;
 

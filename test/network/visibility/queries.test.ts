@@ -48,6 +48,7 @@ const exemptions = {
   'feeds/search/search-hashtags.ts': 'only public posts have hashtag rows',
   'feeds/suggestions/queries.ts': 'public posts, and those that mention the viewer',
   'feeds/timelines/fetched-posts.ts': 'applies the home timeline’s rule, or a community has listed the post, which is then not restricted',
+  'feeds/timelines/filters/sql.ts': 'its callers supply the viewer’s rules',
   'feeds/timelines/hydration/queries.ts': 'the cache applies policy.ts',
   'feeds/timelines/log/queries.ts': 'the index and subscriptions apply policy.ts',
   'feeds/timelines/memory/load.ts': 'pages from memory apply policy.ts',

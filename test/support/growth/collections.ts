@@ -4,6 +4,7 @@ import { eventually } from '../wait-for.ts';
 import { createChannelMembers } from './channel-activity.ts';
 import { createArchive, growArchive } from './channel-search.ts';
 import { channelAccounts, createChannels, growChannels } from './channels.ts';
+import { createFilteredTimelines, growFilteredTimelines, growOpenChannels } from './filters.ts';
 import { growNotificationKinds } from './notification-kinds.ts';
 import { buryClassics, createClassics } from './ranked-feeds.ts';
 import type { Site } from './site.ts';
@@ -87,6 +88,7 @@ export async function createOwners(site: Site): Promise<void> {
   await createClassics(site);
   await createArchive(site);
   await createFloodedChannel(site);
+  await createFilteredTimelines(site);
 }
 
 async function followRemote({ direct }: Site, handle: string): Promise<void> {
@@ -126,6 +128,7 @@ export async function growCollections(site: Site, size: number): Promise<void> {
   await growNotificationKinds(site, step);
   await growFollowedThreads(site, step);
   await buryClassics(site, step);
+  await growFilteredTimelines(site, step);
 
   const byStar = (postId: string | undefined) => ({ postId: postId!, authorId: idOf('star') });
   await step((fan) => post(fan, { inReplyTo: byStar(ids['post']) }));
@@ -158,6 +161,7 @@ export async function growCollections(site: Site, size: number): Promise<void> {
   await step((fan) => send('reader', { type: 'BookmarkPost', ...byStar(posts.get(fan)) }));
   await growChannels(site, step);
   await growArchive(site, step);
+  await growOpenChannels(site, step);
   await floodChannel(site, step);
 
   await step((fan) => site.mutate(fan, 'sendMessage', { to: ['friend'], text: 'Hello' }));

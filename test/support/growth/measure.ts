@@ -2,6 +2,7 @@ import { measureDatabaseCost, totalCost, type DatabaseCost } from '../database-c
 import { channelSearchProbes } from './channel-search.ts';
 import { createOwners, growCollections } from './collections.ts';
 import { channelActivityProbes } from './channel-activity.ts';
+import { filterProbes } from './filters.ts';
 import { graphqlProbes } from './graphql-probes.ts';
 import { mutationProbes } from './mutation-probes.ts';
 import { disableAutovacuum, planAsLargeSite } from './planner.ts';
@@ -20,6 +21,7 @@ export const probes: readonly Probe[] = [
   ...graphqlProbes,
   ...channelActivityProbes,
   ...channelSearchProbes,
+  ...filterProbes,
   ...removalProbes,
   ...threadFollowProbes,
   ...rankedFeedProbes,

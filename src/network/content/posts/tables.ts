@@ -11,10 +11,22 @@ import { changedHandles } from '../edits/events.ts';
 import { isRemoteImage, uploadsAmong } from '../../model/values/image.ts';
 import { tagKeysOf } from '../../../text/tags.ts';
 import { publicTagsOf } from './parts.ts';
-import { isAuthorsHistory, isChannelsHistory, isOnAuthorsTimeline, isOnChannelsTimeline } from '../../visibility/timelines-sql.ts';
+import {
+  isAuthorsHistory,
+  isChannelsHistory,
+  isInAuthorsChannels,
+  isOnAuthorsTimeline,
+  isOnChannelsTimeline,
+} from '../../visibility/timelines-sql.ts';
 
 /** An SQL condition on a row of `posts`. */
 export const hasMedia = `media <> '[]'`;
+
+/** An SQL expression on a row of `posts`: 1 for a reply, plus 2 for media. One index with this column serves all tabs of a profile. */
+export const postKind = `((in_reply_to is not null)::int + 2 * ((${hasMedia}) is true)::int)`;
+
+export const postKindsOf = ({ replies, onlyMedia }: Record<'replies' | 'onlyMedia', boolean>): number[] =>
+  [0, 1, 2, 3].filter((kind) => (replies || kind % 2 === 0) && (!onlyMedia || kind >= 2));
 
 /** `externalIdOf` for a row of `posts`. */
 export const externalIdSql = 'coalesce(posts.migrated_id, posts.external_id)';
@@ -99,6 +111,9 @@ export const posts = readModelTable({
     history_by_channel: `(channel_id, created_at, place) where ${isChannelsHistory}`,
     history_threads_by_channel: `(channel_id, created_at, place) where ${isChannelsHistory} and in_reply_to is null`,
     channel_history_by_author: `(author_id, created_at, place) where ${isChannelsHistory}`,
+    // For profiles that include channels.
+    channel_lists_by_author: `(author_id, in_open_channel, channel_id, ${postKind}, place) where ${isInAuthorsChannels.regular}`,
+    history_lists_by_author: `(author_id, in_open_channel, channel_id, ${postKind}, created_at, place) where ${isInAuthorsChannels.history}`,
     posts_by_external_id: `(${externalIdSql}) where ${externalIdSql} is not null`,
     // For filtered timelines. A post without media and hashtags enters none of these.
     tagged_posts_by_author: `(author_id, place) where ${isOnAuthorsTimeline} and tag_keys is not null`,

@@ -1,9 +1,9 @@
 import { live } from '../../model/sql/live-schema.ts';
-import { doesFollow, isLimited } from '../../visibility/accounts-sql.ts';
+import { isLimited } from '../../visibility/accounts-sql.ts';
 import { isHiddenFromVisitor, passesHomeRules } from '../../visibility/sql.ts';
 import { isInAnyChannel, isInChannel, isOnAuthorsTimeline, isOnChannelsTimeline } from '../../visibility/timelines-sql.ts';
 import { accessKeysOf } from '../timelines/access-keys.ts';
-import { isShownInChannel } from '../timelines/channel-rule.ts';
+import { isShownInChannel, mayListByAuthor } from '../timelines/channel-rule.ts';
 import { searchSchema } from './projection.ts';
 import { channelKeysSql } from './tables.ts';
 
@@ -81,6 +81,5 @@ export const postsInChannel = (channel: string): PostIndex => ({
 /** For a search by author, which would otherwise give any visitor a private account's posts in open channels as a second profile. */
 export const withoutPrivateStrangers = (index: PostIndex): PostIndex => ({
   ...index,
-  isSearchable: `${index.isSearchable} and (not exists (select from ${live}.locks where user_id = posts.author_id and ended is null offset 0)
-    or posts.author_id = $3::uuid or ${doesFollow('$3::uuid', 'posts.author_id')} or ${doesFollow('$3::uuid', 'posts.channel_id')}) is true`,
+  isSearchable: `${index.isSearchable} and ${mayListByAuthor('$3::uuid', 'posts.author_id', 'posts.channel_id')}`,
 });

@@ -3,6 +3,7 @@ import { tagKeysOf } from '../../../text/tags.ts';
 import type { PostContent } from '../../content/posts/events.ts';
 import { readModelTable } from '../../model/declarations/table.ts';
 import { live } from '../../model/sql/live-schema.ts';
+import { mergeLists } from '../../model/sql/merge-lists.ts';
 import type { UserSql } from '../../visibility/accounts-sql.ts';
 import { accessKeyOf, accessKeysOf } from './access-keys.ts';
 import { isShownOutsideChannel } from './channel-rule.ts';
@@ -44,26 +45,11 @@ export const selectTaggedInChannels = (viewer: UserSql, tag: string, condition: 
     select place, post.id as post_id, null::uuid as reposted_by
     from (${selectUses('wanted.key', tag)}) used, lateral (${selectShownPost(viewer, 'used.place')}) post where ${condition}) shown`;
 
-/**
- * Like `selectTaggedInChannels`, for a page between `$1` and `$2`. It costs one lookup per access key and one per entry, instead of a page
- * per key. `mergeByPlace` cannot do this, because it needs to know the number of lists.
- *
- * `places` holds the next use under each key. Each step returns the first of them, and replaces it with its successor.
- */
+/** Like `selectTaggedInChannels`, for a page between `$1` and `$2`. It costs one lookup per access key and one per entry, instead of a page per key. */
 export function mergeTaggedInChannels(viewer: UserSql, tag: string, order: Order, limit: string): string {
-  const [first, beyond] = order === 'desc' ? ['max', '<'] : ['min', '>'];
-  const nextUse = (key: string, condition: string) =>
-    `${selectUses(key, tag)} and place < $1 and place > $2 and ${condition} order by place ${order} limit 1`;
-  const firstOf = (places: string) => `(select ${first}(place) from unnest(${places}) place)`;
-  const successor = nextUse('merged.keys[array_position(merged.places, merged.place)]', `place ${beyond} merged.place`);
+  const lists = { keys: `select unnest(${accessKeysOf(viewer)}) as key`, places: (key: string) => selectUses(key, tag) };
   return `
-    with recursive merged (place, places, keys) as (
-      select ${first}(place), array_agg(place), array_agg(key)
-      from unnest(${accessKeysOf(viewer)}) wanted (key), lateral (${nextUse('wanted.key', 'true')}) used
-      union all
-      select ${firstOf('next.places')}, next.places, merged.keys
-      from merged, lateral (select array_replace(merged.places, merged.place, (${successor})) as places offset 0) next
-      where merged.place is not null)
+    with recursive ${mergeLists(lists, 'place < $1 and place > $2', order)}
     select place, post.id as post_id, null::uuid as reposted_by from merged, lateral (${selectShownPost(viewer, 'merged.place')}) post
     limit ${limit}`;
 }

@@ -11,9 +11,12 @@ import type { Context } from '../../model/context.ts';
 import { postEdge } from '../../model/rows/edges.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import { postColumns, postRow, type PostColumns, type PostRow } from '../../model/rows/post-row.ts';
+import { isChannel } from '../../model/values/channel.ts';
 import { doesFollow, isInactive, isMutedOrBlocked } from '../../visibility/accounts-sql.ts';
 import { isWithheld, passesHomeRules } from '../../visibility/sql.ts';
 import { isAuthorsHistory } from '../../visibility/timelines-sql.ts';
+import type { PostFilter } from './filters/filter.ts';
+import { bindFilter, matchesFilterSql, selectMatchingHistory } from './filters/sql.ts';
 import { homeCtes, isWantedInHome } from './home.ts';
 
 // Following a local user shows their earlier posts in the home timeline, where they would have been all along. The earlier posts of a remote user
@@ -39,6 +42,7 @@ const bottom: Bound = { time: -1, place: '0', isFetched: false };
 export async function withFetchedPosts(
   context: Context,
   viewer: UserId,
+  filter: PostFilter,
   range: PageRange,
   read: (range: PageRange) => Promise<Connection<PostRow>>,
 ): Promise<Connection<PostRow>> {
@@ -59,7 +63,7 @@ export async function withFetchedPosts(
   const owners = followees?.since(reachesDownTo);
   if (owners?.length === 0) return page;
 
-  const fetched = await readFetched(context, viewer, owners, range, [upper, lower]);
+  const fetched = await readFetched(context, viewer, owners, filter, range, [upper, lower]);
   if (fetched.length === 0) return page;
   const edges = merge(page.edges, await Promise.all(page.edges.map((edge) => timeOf(context, edge))), fetched);
   const hasMore = edges.length > range.count;
@@ -110,29 +114,44 @@ async function readFetched(
   { services }: Context,
   viewer: UserId,
   owners: readonly UserId[] | undefined,
+  filter: PostFilter,
   range: PageRange,
   [upper, lower]: readonly [Bound, Bound],
 ): Promise<PostRow[]> {
   const order = range.take === 'first' ? 'desc' : 'asc';
   const within = '(created_at, place) < ($2::bigint, $3::bigint) and (created_at, place) > ($4::bigint, $5::bigint)';
   const nearest = `order by created_at ${order}, place ${order} limit $6::int`;
+  const bound = bindFilter(filter, 8);
+  const byUser = {
+    owner: 'owner.id',
+    onlyIf: `owner.id <> $1 and not ${isChannel('owner.id')}`,
+    shows: `author_id = owner.id and ${isAuthorsHistory} and remote is not null and ${isWantedInHome('$1')}`,
+  };
   const found = await services.database.query<PostColumns>({
-    name: `home-fetched ${order}`,
+    name: `home-fetched ${order}${bound.variant}`,
     text: `with ${homeCtes('$1')}, owners as (
         select id from unnest($7::uuid[]) chosen (id) where ${doesFollow('$1', 'chosen.id')} and not ${isInactive('chosen.id')}
         union all select id from present where $7 is null
       ), page as (
         select distinct fetched.* from owners owner cross join lateral (
-          (select id, created_at, place from ${live}.posts
-            where author_id = owner.id and owner.id <> $1 and ${isAuthorsHistory} and remote is not null and ${isWantedInHome('$1')} and ${within} ${nearest})
+          (select post_id as id, created_at, place from (${selectMatchingHistory(bound, byUser, `${within} ${nearest}`)}) own)
           union all
           (select id, created_at, place from (${selectCommunityPosts('owner.id', within)}) posts
             where not ${isMutedOrBlocked('owner.id')} and owner.id not in (select followee from hidden_reposters_and_channels)
-              and ${passesHomeRules('$1')} and not ${isWithheld('$1', 'posts.author_id')} ${nearest})
+              and ${matchesFilterSql(bound)} and ${passesHomeRules('$1')} and not ${isWithheld('$1', 'posts.author_id')} ${nearest})
         ) fetched ${nearest})
       select ${postColumns} from page join ${live}.posts post using (id) join ${live}.users on users.id = post.author_id
       order by page.created_at desc, page.place desc`,
-    values: [viewer, upper.time, upper.place, lower.time, lower.place, range.count + 1, owners ? plainArray(owners) : null],
+    values: [
+      viewer,
+      upper.time,
+      upper.place,
+      lower.time,
+      lower.place,
+      range.count + 1,
+      owners ? plainArray(owners) : null,
+      ...bound.values,
+    ],
   });
   return found.map((columns) => postRow(services.logId, columns));
 }

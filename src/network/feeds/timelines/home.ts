@@ -10,6 +10,16 @@ import { selectTaggedEntries } from '../../content/posts/tagged-sql.ts';
 import { selectHiddenRepostersAndChannels } from '../../graph/follow-options/queries.ts';
 import { isChannel } from '../../model/values/channel.ts';
 import { everyoneTag } from '../../../text/tags.ts';
+import type { PostFilter } from './filters/filter.ts';
+import {
+  bindFilter,
+  selectMatchingPosts,
+  selectMatchingReposts,
+  selectWithBothTags,
+  matchesFilterSql,
+  unfiltered,
+  type FilterSql,
+} from './filters/sql.ts';
 import { isInChannel, isOnAuthorsTimeline } from '../../visibility/timelines-sql.ts';
 
 // The home timeline in SQL. rules.ts selects the same entries for memory and subscriptions. Whether an entry appears depends on the
@@ -19,12 +29,14 @@ import { isInChannel, isOnAuthorsTimeline } from '../../visibility/timelines-sql
 // reads their rows. Its cost depends only on the number of followees.
 
 /** The variants of a home timeline. */
-export interface HomeFilter {
+export interface HomeOptions {
   /** Includes the viewer's own posts and reposts. The default is true. */
   readonly own?: boolean | undefined;
   /** Includes every reply in the viewer's channels, whomever it addresses. */
   readonly channelReplies?: boolean | undefined;
 }
+
+export interface HomeFilter extends HomeOptions, PostFilter {}
 
 /** A repost is omitted if the original is in the same timeline and is less than this much older. */
 export const repostDedupWindowMs = 24 * 3_600_000;
@@ -59,46 +71,66 @@ export const isWantedInHome = (viewer: UserSql, allReplies = false): string => `
  * Selects the entries (place, post_id, reposted_by) of each user and channel in `known`. `condition` filters on `place`, and may end with
  * ORDER BY and LIMIT.
  */
-export function ownerEntries(viewer: UserSql, condition: string, { own = true, channelReplies }: HomeFilter = {}): string {
+export function ownerEntries(
+  viewer: UserSql,
+  condition: string,
+  { own = true, channelReplies }: HomeOptions = {},
+  filter = unfiltered,
+): string {
   const from = own ? 'present' : `(select id from present where id <> ${viewer})`;
   const repostShows = `${passesHomeRules(viewer)} and not ${isWithheld(viewer, 'posts.author_id')} and not (
     reacted_at - posts.created_at < ${repostDedupWindowMs} and posts.author_id in (select id from known) and ${postShows(viewer)})`;
+  const owner = 'owner.id';
+  const isNotHidden = 'owner.id not in (select followee from hidden_reposters_and_channels)';
+  const byUser = {
+    owner,
+    // Only the table of tags lists users and channels together.
+    onlyIf: filter.tagSql ? `not ${isChannel(owner)}` : 'true',
+    shows: `author_id = owner.id and ${isOnAuthorsTimeline} and ${isWantedInHome(viewer)}`,
+  };
+  const inChannel = {
+    owner,
+    onlyIf: `${isChannel(owner)} and ${isNotHidden}`,
+    shows: `${isInChannel(owner)} and (${own} or author_id <> ${viewer}) and (${isWantedInHome(viewer, channelReplies)}
+      and not ${isInactive('posts.author_id')} and not ${isWithheld(viewer, 'posts.author_id')}) is true`,
+  };
+  const reposted = { owner, onlyIf: `not ${isMutedOrBlocked(owner)} and ${isNotHidden}`, shows: repostShows };
   return `
     select newest.* from ${from} owner cross join lateral (
-      (select place, id as post_id, null::uuid as reposted_by from ${live}.posts
-        where author_id = owner.id and ${isOnAuthorsTimeline} and ${isWantedInHome(viewer)} and ${condition})
-      union all
-      (select place, id, null from ${live}.posts
-        where ${isChannel('owner.id')} and owner.id not in (select followee from hidden_reposters_and_channels) and ${isInChannel('owner.id')}
-          and (${own} or author_id <> ${viewer}) and (${isWantedInHome(viewer, channelReplies)} and not ${isInactive('posts.author_id')}
-          and not ${isWithheld(viewer, 'posts.author_id')}) is true and ${condition})
-      union all
-      (select place, post_id, user_id from ${live}.reposts
-        where user_id = owner.id and in_timelines and not ${isMutedOrBlocked('owner.id')} and owner.id not in (select followee from hidden_reposters_and_channels)
-          and exists (select from ${live}.posts where posts.id = post_id and ${repostShows}) and ${condition})
+      (${selectMatchingPosts(filter, byUser, condition)})
+      union all (${selectMatchingPosts(filter, inChannel, condition)})
+      union all (${selectMatchingReposts(filter, reposted, condition)})
     ) newest`;
 }
 
 /** Selects the same entries as `ownerEntries`, plus the public posts that appear only because of a followed tag. */
-export function homeEntries(viewer: UserSql, condition: string, filter: HomeFilter = {}): string {
+export function homeEntries(viewer: UserSql, condition: string, options: HomeOptions = {}, filter = unfiltered): string {
   const shows = `${isListedFor(viewer)} and not (posts.author_id in (select id from known) and ${postShows(viewer)})`;
-  return `${ownerEntries(viewer, condition, filter)}
+  return `${ownerEntries(viewer, condition, options, filter)}
     union all
-    select distinct tagged.* from ${live}.followed_tags followed cross join lateral (
-      ${selectTaggedEntries('followed.tag', shows, condition)}
-      union all (select place, id, null from ${live}.posts where followed.tag = '${everyoneTag}'
-        and ${isOnAuthorsTimeline} and remote is null and (parent_author_id is null and ${shows}) is true and ${condition})
-    ) tagged
+    select distinct tagged.* from ${live}.followed_tags followed cross join lateral (${followedTagEntries(filter, shows, condition)}) tagged
     where followed.user_id = ${viewer}`;
 }
 
-function homeList(filter: HomeFilter): List {
+function followedTagEntries(filter: FilterSql, shows: string, condition: string): string {
+  const { onlyMedia, tagSql } = filter;
+  const followsEveryone = `followed.tag = '${everyoneTag}'`;
+  const matching = onlyMedia ? `has_media and ${condition}` : condition;
+  if (tagSql)
+    return `${selectWithBothTags(['followed.tag', tagSql], onlyMedia, shows, condition)}
+      union all ${selectTaggedEntries(tagSql, `parent_author_id is null and ${shows}`, `${followsEveryone} and not wants_remote and ${matching}`)}`;
+  return `${selectTaggedEntries('followed.tag', shows, matching)}
+    union all (select place, id, null from ${live}.posts where ${followsEveryone} and ${matchesFilterSql(filter)}
+      and ${isOnAuthorsTimeline} and remote is null and (parent_author_id is null and ${shows}) is true and ${condition})`;
+}
+
+function homeList(options: HomeOptions, filter: FilterSql): List {
   return {
-    name: `home-timeline${filter.own === false ? '-without-own' : ''}${filter.channelReplies ? ' replies' : ''}`,
+    name: `home-timeline${options.own === false ? '-without-own' : ''}${options.channelReplies ? ' replies' : ''}${filter.variant}`,
     schema: live,
     with: `${homeCtes('$3')},`,
-    entries: (condition) => homeEntries('$3', condition, filter),
-    page: ({ condition, order, limit }) => `${homeEntries('$3', condition, filter)} order by place ${order} limit ${limit}`,
+    entries: (condition) => homeEntries('$3', condition, options, filter),
+    page: ({ condition, order, limit }) => `${homeEntries('$3', condition, options, filter)} order by place ${order} limit ${limit}`,
   };
 }
 
@@ -109,5 +141,6 @@ export function readHomeTimeline(
   range: PageRange,
   filter: HomeFilter = {},
 ): Promise<Page<PostRow>> {
-  return readPage(db, logId, homeList(filter), entryRows, range, [viewer]);
+  const bound = bindFilter(filter, 4);
+  return readPage(db, logId, homeList(filter, bound), entryRows, range, [viewer, ...bound.values]);
 }

@@ -6,6 +6,7 @@ import type { CatchUp } from './subscriptions/queries.ts';
 import type { ChannelTab, ProfileFilter } from './queries.ts';
 import type { PageRange } from '../../../projections/pages.ts';
 import { postEdge } from '../../model/rows/edges.ts';
+import { isFiltered, type PostFilter } from './filters/filter.ts';
 import type { HomeFilter } from './home.ts';
 import type { Entry } from './entry.ts';
 import { IndexedHydrationCache } from './hydration/cache.ts';
@@ -122,16 +123,25 @@ export class TimelinePages implements Hydration {
     return pages.map((page, index) => toConnection(page, log.id, (row) => postEdge(`user/${users[index]!}`, row)));
   }
 
-  async channel(viewer: UserId | null, id: UserId, tab: ChannelTab, range: PageRange, counts: Counts): Promise<Connection<PostRow>> {
+  async channel(
+    viewer: UserId | null,
+    id: UserId,
+    tab: ChannelTab,
+    range: PageRange,
+    counts: Counts,
+    filter: PostFilter = {},
+  ): Promise<Connection<PostRow>> {
     const { readModel, log } = this.#ports;
-    const found = await this.#fromMemory(range, counts, {
-      finders: [
-        (index, part) => profilePage(index, viewer, id, { replies: tab !== 'threads', reposts: false, onlyMedia: tab === 'media' }, part),
-      ],
-      edgeOf: (entry) => entry.profileEdge,
-    });
+    // A filtered page is one scan of an index in PostgreSQL, whereas memory would have to decode every post.
+    const found = isFiltered(filter)
+      ? undefined
+      : await this.#fromMemory(range, counts, {
+          finders: [(index, part) => profilePage(index, viewer, id, { replies: tab === 'all', reposts: false }, part)],
+          edgeOf: (entry) => entry.profileEdge,
+        });
     return (
-      found?.[0] ?? toConnection(await readModel.channelTimeline(viewer, id, tab, range), log.id, (row) => postEdge(`user/${id}`, row))
+      found?.[0] ??
+      toConnection(await readModel.channelTimeline(viewer, id, tab, range, filter), log.id, (row) => postEdge(`user/${id}`, row))
     );
   }
 

@@ -11,6 +11,9 @@ import { hasMedia } from '../../content/posts/tables.ts';
 import { postTagKeys } from '../../content/posts/tagged-sql.ts';
 import { readPagesWithHistory, readPageWithHistory, type ListWithHistory } from '../../content/posts/history-pages.ts';
 import { isShownInChannel } from './channel-rule.ts';
+import type { PostFilter } from './filters/filter.ts';
+import { bindFilter, selectMatchingHistory, selectMatchingPosts, unfiltered } from './filters/sql.ts';
+import { selectChannelHistoryOf, selectChannelPostsOf, type ChannelPostsOf } from './profile-channels.ts';
 import { publicEntriesSql, type PublicFilter } from './scope.ts';
 import { isAuthorsHistory, isChannelsHistory, isInChannel, isOnAuthorsTimeline } from '../../visibility/timelines-sql.ts';
 
@@ -25,6 +28,8 @@ export interface ProfileFilter {
   readonly onlyMedia?: boolean;
   /** The keys of the hashtags that a post must all have. */
   readonly tags?: readonly string[];
+  /** Adds the user's posts that the pages of their channels show to the viewer. */
+  readonly includesChannels?: boolean;
 }
 
 /** `$3` is the viewer, or null for an anonymous one. */
@@ -53,8 +58,13 @@ function isOnProfile(viewer: UserSql, owner: UserSql, { replies, onlyMedia, tags
   return `author_id = ${owner} and ${isMeantFor(viewer)} and ${isWanted} and ${onlyMedia ? hasMedia : true} and ${hasTags}`;
 }
 
-const variantOf = ({ replies, reposts, onlyMedia, tags }: ProfileFilter): string =>
-  `${replies}${reposts ? ' reposts' : ''}${onlyMedia ? ' media' : ''}${tags?.length ? ' tags' : ''}`;
+function channelPostsOf(viewer: UserSql, author: UserSql, filter: ProfileFilter): ChannelPostsOf {
+  const { replies, onlyMedia = false } = filter;
+  return { viewer, author, replies: replies !== false, onlyMedia, shows: isOnProfile(viewer, author, filter) };
+}
+
+const variantOf = ({ replies, reposts, onlyMedia, tags, includesChannels }: ProfileFilter): string =>
+  `${replies}${reposts ? ' reposts' : ''}${onlyMedia ? ' media' : ''}${tags?.length ? ' tags' : ''}${includesChannels ? ' channels' : ''}`;
 
 /** Selects the posts and reposts of `owner` that the viewer may see. `showsOnProfile` has the same rule. */
 export function profileEntriesSql(viewer: UserSql, owner: UserSql, filter: ProfileFilter, condition: string): string {
@@ -62,7 +72,8 @@ export function profileEntriesSql(viewer: UserSql, owner: UserSql, filter: Profi
     where ${isOnAuthorsTimeline} and ${isOnProfile(viewer, owner, filter)} and ${condition}`;
   const reposted = `select place, post_id, user_id from ${live}.reposts
     where user_id = ${owner} and in_timelines and exists (select from ${live}.posts where posts.id = post_id and ${canViewPost(viewer)}) and ${condition}`;
-  const all = filter.reposts ? `(${own}) union all (${reposted})` : own;
+  const inChannels = filter.includesChannels ? [selectChannelPostsOf(channelPostsOf(viewer, owner, filter), condition)] : [];
+  const all = [own, ...(filter.reposts ? [reposted] : []), ...inChannels].map((source) => `(${source})`).join(' union all ');
   return `select * from (${all}) entries where not ${isBlocked(viewer, owner)} and ${condition}`;
 }
 
@@ -70,6 +81,8 @@ const profile = (filter: ProfileFilter): List => ({
   name: `user-timelines ${variantOf(filter)}`,
   schema: live,
   entries: (condition) => profileEntriesSql('$4::uuid', 'owner.id', filter, condition),
+  // The posts in channels are sorted into the others, which reads each source up to its limit. That limit must therefore be close to the page size.
+  ...(filter.includesChannels && { page: ({ condition }) => profileEntriesSql('$4::uuid', 'owner.id', filter, condition) }),
 });
 
 /** Returns one page per user, in the same order. */
@@ -85,7 +98,11 @@ export function readUserTimelines(
   return readPagesWithHistory(db, logId, range, {
     listCount: users.length,
     regular: (part) => readPages(db, logId, profile(filter), entryRows, part, users, ownValues),
-    async history({ variant, within, orderBy, limit, values }) {
+    async history(part) {
+      const { variant, within, orderBy, limit, values } = part;
+      const inChannels = filter.includesChannels
+        ? `union all (${selectChannelHistoryOf(channelPostsOf('$4::uuid', 'owner.id', filter), part)})`
+        : '';
       const found = await db.query<PostColumns & { owner_id: UserId }>({
         name: `user-history ${variantOf(filter)} ${variant}`,
         text: `
@@ -95,6 +112,7 @@ export function readUserTimelines(
             union all
             (select * from (${selectCommunityPosts('owner.id', within)}) posts
               where author_id <> owner.id and ${filter.reposts} and ${canViewPost('$4::uuid')} order by ${orderBy} limit ${limit})
+            ${inChannels}
           ) post join ${live}.users on users.id = post.author_id
           where not ${isBlocked('$4::uuid', 'owner.id')} order by ${orderBy}`,
         values: [...values, plainArray(users), ...ownValues],
@@ -104,15 +122,15 @@ export function readUserTimelines(
   });
 }
 
-/** The tabs of a channel's page. `media` includes replies. */
-export type ChannelTab = 'threads' | 'all' | 'media';
+/** The tabs of a channel's page. `all` includes replies. */
+export type ChannelTab = 'threads' | 'all';
 
-const isOnTab: Readonly<Record<ChannelTab, string>> = { threads: 'in_reply_to is null', all: 'true', media: hasMedia };
+const isOnTab: Readonly<Record<ChannelTab, string>> = { threads: 'in_reply_to is null', all: 'true' };
 
 /** Selects the entries on the page of a channel, without its history. The statement needs `hiddenFrom(viewer)`. */
-export function channelEntriesSql(viewer: UserSql, channel: string, tab: ChannelTab, condition: string): string {
-  return `select place, id as post_id, null::uuid as reposted_by from ${live}.posts
-    where ${isInChannel(channel)} and ${isOnTab[tab]} and ${isShownInChannel(viewer)} and ${condition}`;
+export function channelEntriesSql(viewer: UserSql, channel: string, tab: ChannelTab, condition: string, filter = unfiltered): string {
+  const shows = `${isInChannel(channel)} and ${isOnTab[tab]} and ${isShownInChannel(viewer)}`;
+  return selectMatchingPosts(filter, { owner: channel, shows }, condition);
 }
 
 /** For an outsider, this examines every post of the channel, so check access first. */
@@ -123,15 +141,17 @@ export function readChannelTimeline(
   channel: UserId,
   tab: ChannelTab,
   range: PageRange,
+  filter: PostFilter = {},
 ): Promise<Page<PostRow>> {
+  const bound = bindFilter(filter, 5);
+  const shows = `${isChannelsHistory} and channel_id = $4::uuid and ${isOnTab[tab]} and ${isShownInChannel('$3::uuid')}`;
   const list: ListWithHistory = {
-    name: `channel-timeline ${tab}`,
+    name: `channel-timeline ${tab}${bound.variant}`,
     schema: live,
     with: `${hiddenFrom('$3::uuid')},`,
-    entries: (condition) => channelEntriesSql('$3::uuid', '$4::uuid', tab, condition),
-    history: ({ within, orderBy, limit }) => `select id as post_id from ${live}.posts
-      where ${isChannelsHistory} and channel_id = $4::uuid and ${isOnTab[tab]} and ${isShownInChannel('$3::uuid')} and ${within}
-      order by ${orderBy} limit ${limit}`,
+    entries: (condition) => channelEntriesSql('$3::uuid', '$4::uuid', tab, condition, bound),
+    history: ({ within, orderBy, limit }) =>
+      selectMatchingHistory(bound, { owner: '$4::uuid', shows }, `${within} order by ${orderBy} limit ${limit}`),
   };
-  return readPageWithHistory(db, logId, list, range, [viewer, channel]);
+  return readPageWithHistory(db, logId, list, range, [viewer, channel, ...bound.values]);
 }

@@ -10,7 +10,6 @@ import { waitForAtLeast, type AtLeast } from '../../model/read-your-writes.ts';
 import { withoutMutedWords } from '../../graph/filters/muted-words.ts';
 import { findUserId } from '../../model/lookups.ts';
 import { viewerOf } from '../../../gateway/context.ts';
-import type { Hashtag } from '../../../text/entities.ts';
 import type { PageRange } from '../../../projections/pages.ts';
 import { findSearchWindow, readHashtagTimeline, type HashtagFilter, type SearchWindow } from './hashtags.ts';
 import { readPublicTimeline, type ProfileFilter } from './queries.ts';
@@ -22,7 +21,7 @@ import type { FeedItem } from '../../model/live/feed-item.ts';
 import { withFetchedPosts } from './fetched-posts.ts';
 import type { HomeFilter } from './home.ts';
 import type { PublicFilter, TimelineScope } from './scope.ts';
-import { parseTag } from '../../../text/tags.ts';
+import { parseFilter, requireTag, type FilterInput } from './filters/filter.ts';
 
 export interface CountsOption {
   /** Pass false if you do not read the counts of posts and their authors. They may then be stale, which is cheaper. */
@@ -31,12 +30,12 @@ export interface CountsOption {
 
 type PageInput = PageArguments & AtLeast;
 
-interface RepliesInput {
+interface HomeFilterInput extends FilterInput {
   /** Whether to include every reply in the viewer's channels. */
   readonly includeChannelReplies?: boolean | null;
 }
 
-export interface HomeInput extends PageInput, RepliesInput {
+export interface HomeInput extends PageInput, HomeFilterInput {
   /** Whether to include the viewer's own posts and reposts. The default is true. */
   readonly own?: boolean | null;
 }
@@ -50,7 +49,7 @@ interface ScopeInput extends ChannelsInput {
   readonly scope?: TimelineScope | null;
 }
 
-export interface ProfileInput extends PageArguments, Pick<ProfileFilter, 'onlyMedia' | 'tags'> {
+export interface ProfileInput extends PageArguments, Pick<ProfileFilter, 'onlyMedia' | 'tags'>, ChannelsInput {
   readonly replies?: ProfileFilter['replies'] | null;
   readonly reposts?: boolean | null;
 }
@@ -63,10 +62,11 @@ export async function getHomeTimeline(
   const { services, loaders } = context;
   const viewerId = viewerOf(context);
   const range = pageRange(input, 'home', services.logId);
+  const filter = { own: input.own ?? true, ...homeFilterOf(input) };
   await waitForAtLeast(context, ['network'], input.atLeast);
   const page = await withoutMutedWords(context, 'home', range, (part) =>
-    withFetchedPosts(context, viewerId, part, (regular) =>
-      services.timelinePages.home(viewerId, { own: input.own ?? true, ...homeFilterOf(input) }, regular, counts && loaders),
+    withFetchedPosts(context, viewerId, filter, part, (regular) =>
+      services.timelinePages.home(viewerId, filter, regular, counts && loaders),
     ),
   );
   // A deleted user may still have a session. Checking can cost a statement, so it is only done for empty pages.
@@ -75,7 +75,10 @@ export async function getHomeTimeline(
   return page;
 }
 
-const homeFilterOf = ({ includeChannelReplies }: RepliesInput): HomeFilter => ({ channelReplies: includeChannelReplies ?? false });
+const homeFilterOf = (input: HomeFilterInput): HomeFilter => ({
+  channelReplies: input.includeChannelReplies ?? false,
+  ...parseFilter(input),
+});
 
 export async function getPublicTimeline(
   context: Context,
@@ -136,16 +139,24 @@ export function getUserTimeline(
   { counts = true }: CountsOption = {},
 ): Promise<Connection<PostRow>> {
   const { onlyMedia = false, tags = [] } = input;
-  const filter = { replies: input.replies ?? true, reposts: input.reposts ?? true, onlyMedia, tags };
-  const pages = loaders.once(`posts ${filter.replies} ${filter.reposts} ${counts} ${onlyMedia} ${tags.join()}`, () =>
-    createPageLoader((users: readonly UserId[], range) =>
-      services.timelinePages.profiles(viewerId, users, filter, range, counts && loaders),
-    ),
+  const filter = {
+    replies: input.replies ?? true,
+    reposts: input.reposts ?? true,
+    onlyMedia,
+    tags,
+    includesChannels: input.includeChannels ?? false,
+  };
+  const pages = loaders.once(
+    `posts ${filter.replies} ${filter.reposts} ${counts} ${onlyMedia} ${filter.includesChannels} ${tags.join()}`,
+    () =>
+      createPageLoader((users: readonly UserId[], range) =>
+        services.timelinePages.profiles(viewerId, users, filter, range, counts && loaders),
+      ),
   );
   return pages.load(userId, pageRange(input, `user/${userId}`, services.logId));
 }
 
-export function watchHomeTimeline(context: Context, input: ResumeArguments & RepliesInput, { counts }: CountsOption = {}): PostStream {
+export function watchHomeTimeline(context: Context, input: ResumeArguments & HomeFilterInput, { counts }: CountsOption = {}): PostStream {
   const { services } = context;
   return services.liveFeed.homeTimeline(viewerOf(context), resumePosition(input, 'home', services), counts, homeFilterOf(input));
 }
@@ -153,7 +164,7 @@ export function watchHomeTimeline(context: Context, input: ResumeArguments & Rep
 /** Also delivers removals and resets. Those have no cursors, so clients resume from a position. */
 export function watchHomeTimelineChanges(
   context: Context,
-  { since = null, ...input }: Pick<ResumeArguments, 'since'> & RepliesInput,
+  { since = null, ...input }: Pick<ResumeArguments, 'since'> & HomeFilterInput,
   { counts }: CountsOption = {},
 ): LiveStream<FeedItem> {
   const { services } = context;
@@ -188,10 +199,4 @@ export function watchHashtagTimeline(
 ): PostStream {
   const { key, name } = requireTag(input.tag);
   return services.liveFeed.publicTimeline(viewerId, key, resumePosition(input, `tag/${name}`, services), counts, filterOf(input, services));
-}
-
-function requireTag(input: string): Hashtag {
-  const tag = parseTag(input);
-  if (tag === undefined) throw badUserInput(serverMessage('error.tagInvalid'));
-  return tag;
 }

@@ -2729,6 +2729,7 @@ export interface FieldArguments {
   'Channel.posts': {
     readonly replies: boolean | null;
     readonly onlyMedia: boolean | null;
+    readonly topic?: string | null;
     readonly first?: number | null;
     readonly after?: string | null;
     readonly last?: number | null;
@@ -3493,6 +3494,8 @@ export interface FieldArguments {
     readonly atLeast?: Position | null;
     readonly own: boolean | null;
     readonly includeChannelReplies: boolean | null;
+    readonly onlyMedia: boolean | null;
+    readonly topic?: string | null;
   };
   'Query.invitationChannels': {
     readonly code: string;
@@ -3722,6 +3725,8 @@ export interface FieldArguments {
     readonly id: string;
     readonly after?: string | null;
     readonly since?: Position | null;
+    readonly onlyMedia: boolean | null;
+    readonly topic?: string | null;
   };
   'Subscription.events': {
     readonly after?: string | null;
@@ -3738,10 +3743,14 @@ export interface FieldArguments {
     readonly after?: string | null;
     readonly since?: Position | null;
     readonly includeChannelReplies: boolean | null;
+    readonly onlyMedia: boolean | null;
+    readonly topic?: string | null;
   };
   'Subscription.homeTimelineChanges': {
     readonly since?: Position | null;
     readonly includeChannelReplies: boolean | null;
+    readonly onlyMedia: boolean | null;
+    readonly topic?: string | null;
   };
   'Subscription.listTimeline': {
     readonly id: string;
@@ -3816,5 +3825,6 @@ export interface FieldArguments {
     readonly replies: boolean | null;
     readonly reposts: boolean | null;
     readonly onlyMedia: boolean | null;
+    readonly includeChannels: boolean | null;
   };
 }

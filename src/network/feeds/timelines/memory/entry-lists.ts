@@ -146,10 +146,11 @@ export class EntryLists {
    * This is a k-way merge. With a million users, reading an entry is usually a CPU cache miss, so the owners are kept in a heap ordered by
    * the position of their next entry, and only the entry at the top is read.
    */
-  mergeNewest(owners: Int32Array, shows: EntryFilter, { below, end, count }: MergeRange): Entry[] | undefined {
+  mergeNewest(owners: Int32Array, shows: EntryFilter, { below, end, count, rejectedMax = Infinity }: MergeRange): Entry[] | undefined {
     const found: Entry[] = [];
     const places = this.#places;
     let skipped = 0;
+    let rejected = 0;
     heap.fill(owners, this.#newest.all);
     while (found.length < count && heap.place > end) {
       let record = heap.record === none ? this.#byOwner.newest(heap.owner) : heap.record;
@@ -159,7 +160,7 @@ export class EntryLists {
         else if (this.#isInactive(heap.owner)) {
           heap.advanceTop(none, -1);
           continue;
-        }
+        } else if ((rejected += 1) > rejectedMax) return undefined;
       }
       record = this.#byOwner.older(record);
       for (; record !== none && places.get(record) >= below; skipped += 1) record = this.#byOwner.older(record);
@@ -203,6 +204,8 @@ interface MergeRange {
   readonly below: number;
   readonly end: number;
   readonly count: number;
+  /** The merge gives up after `shows` has rejected this many entries. */
+  readonly rejectedMax?: number | undefined;
 }
 
 /** FNV-1a, truncated to 30 bits so that V8 stores it as a small integer without allocating. */

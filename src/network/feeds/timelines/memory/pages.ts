@@ -1,5 +1,6 @@
 import type { UserId } from '../../../../events/ids.ts';
 import type { HomeFilter } from '../home.ts';
+import { isFiltered, matchesFilter } from '../filters/filter.ts';
 import type { ProfileFilter } from '../queries.ts';
 import type { PageRange } from '../../../../projections/pages.ts';
 import { showsByFollowedTag, showsInHome, showsOnProfile, type TimelineView } from '../rules.ts';
@@ -14,21 +15,25 @@ import { isChannelId } from '../../../model/values/channel.ts';
 // Builds timeline pages from the index, by merging the newest entries of the timeline's owners and filtering them with ../rules.ts.
 // A function returns undefined if the index lacks entries that the page may need. The caller then queries PostgreSQL.
 
-export function homePage(
-  index: TimelineIndex,
-  viewer: UserId,
-  { own = true, channelReplies }: HomeFilter,
-  range: IndexedRange,
-): IndexedPage | undefined {
+/**
+ * A filtered page has to decode every entry to test it, which is cheaper than a query only while matches are common. After this many other
+ * entries, it leaves the page to PostgreSQL's indexes.
+ */
+export const filteredOutMax = 300;
+
+export function homePage(index: TimelineIndex, viewer: UserId, filter: HomeFilter, range: IndexedRange): IndexedPage | undefined {
+  const { own = true, channelReplies } = filter;
   const view = homeView(index, viewer, channelReplies);
   const shows = (entry: Entry) => hasActiveOwner(index, entry) && showsInHome(view, entry, authorState(index, entry));
   const isWanted = own ? shows : (entry: Entry) => shows(entry) && !(entry.row.channel && entry.row.author.id === viewer);
-  const page = mergePage(index.entries, homeOwners(index, viewer, own), isWanted, range);
+  const narrow = (rule: EntryFilter) => (isFiltered(filter) ? (entry: Entry) => matchesFilter(filter, entry) && rule(entry) : rule);
+  const bounded = isFiltered(filter) ? { ...range, rejectedMax: filteredOutMax } : range;
+  const page = mergePage(index.entries, homeOwners(index, viewer, own), narrow(isWanted), bounded);
   const tags = index.relations.tags.get(viewer);
   if (page === undefined || tags.size === 0) return page;
   const isAdded = (entry: Entry) =>
     showsByFollowedTag(view, entry, authorState(index, entry), tags) && !(view.owners.has(entry.ownerId) && shows(entry));
-  return withPublicPosts(page, index, isAdded, range);
+  return withPublicPosts(page, index, narrow(isAdded), bounded);
 }
 
 function withPublicPosts(page: IndexedPage, index: TimelineIndex, shows: EntryFilter, range: IndexedRange): IndexedPage | undefined {
@@ -63,11 +68,13 @@ export function profilePage(
   index: TimelineIndex,
   viewer: UserId | null,
   user: UserId,
-  { replies, reposts, onlyMedia, tags }: ProfileFilter,
+  { replies, reposts, onlyMedia, tags, includesChannels }: ProfileFilter,
   range: IndexedRange,
 ): IndexedPage | undefined {
   // PostgreSQL has indexes for these filters, whereas memory would have to decode every post.
   if (onlyMedia || tags?.length) return undefined;
+  // The index lists a post in a channel only under that channel.
+  if (includesChannels) return undefined;
   const view = index.relations.viewer(viewer);
   const isWanted = ({ row, repost }: Entry) =>
     repost === null ? replies === true || row.inReplyTo === null || (replies === 'to-self' && row.parentAuthorId === user) : reposts;
@@ -127,7 +134,10 @@ export interface IndexedPage {
   readonly hasPreviousPage: boolean;
 }
 
-type IndexedRange = Omit<PageRange, 'take'>;
+interface IndexedRange extends Omit<PageRange, 'take'> {
+  /** As in `mergeNewest`. */
+  readonly rejectedMax?: number;
+}
 
 /** Finds the newest entries of one timeline in a range. */
 export type PageFinder = (index: TimelineIndex, range: IndexedRange) => IndexedPage | undefined;
@@ -150,17 +160,14 @@ function mergePage(
   lists: EntryLists,
   owners: Int32Array,
   shows: EntryFilter,
-  { count, after, before }: IndexedRange,
+  { count, after, before, rejectedMax }: IndexedRange,
 ): IndexedPage | undefined {
   const below = after === undefined ? Infinity : positionToNumber(after);
   const end = before === undefined ? -1 : positionToNumber(before);
-  const entries = lists.mergeNewest(owners, shows, { below, end, count: count + 1 });
+  const entries = lists.mergeNewest(owners, shows, { below, end, count: count + 1, rejectedMax });
   if (entries === undefined) return undefined;
   const oldest = entries.length > count ? entryPlace(entries.at(-1)!) : end;
   if (lists.isIncompleteAfter(oldest, owners)) return undefined;
-  return {
-    entries: entries.slice(0, count),
-    hasNextPage: entries.length > count,
-    hasPreviousPage: after !== undefined && lists.mergeNewest(owners, shows, { below: Infinity, end: below - 1, count: 1 })?.length === 1,
-  };
+  const newer = after === undefined ? [] : lists.mergeNewest(owners, shows, { below: Infinity, end: below - 1, count: 1, rejectedMax });
+  return newer && { entries: entries.slice(0, count), hasNextPage: entries.length > count, hasPreviousPage: newer.length > 0 };
 }

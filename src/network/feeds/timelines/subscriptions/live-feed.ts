@@ -21,6 +21,7 @@ import { postChangeEventTypes } from '../../../content/edits/events.ts';
 import { PostWatchers } from '../../../content/edits/watchers.ts';
 import type { LiveUpdates, Watchers } from '../../../model/live/watchers.ts';
 import { ItemLoader, type NotifiedViewer } from './item-loader.ts';
+import type { PostFilter } from '../filters/filter.ts';
 import type { HomeFilter } from '../home.ts';
 import type { PublicFilter } from '../scope.ts';
 import { isChannelId } from '../../../model/values/channel.ts';
@@ -86,8 +87,8 @@ export class LiveFeed implements LiveUpdates {
   // A subscription starts after `since`, or now if that is undefined. Pass `counts` as false if stale counts are acceptable.
 
   /** Posts of the viewer and of users whom the viewer follows. */
-  homeTimeline(viewerId: UserId, since: Position | undefined, counts = true, { channelReplies }: HomeFilter = {}): PostStream {
-    return this.#subscribe('homeTimeline', { kind: 'home', viewerId, channelReplies }, since, counts);
+  homeTimeline(viewerId: UserId, since: Position | undefined, counts = true, { channelReplies, ...filter }: HomeFilter = {}): PostStream {
+    return this.#subscribe('homeTimeline', { kind: 'home', viewerId, channelReplies, filter }, since, counts);
   }
 
   /** Also delivers removals and resets. */
@@ -95,18 +96,23 @@ export class LiveFeed implements LiveUpdates {
     viewerId: UserId,
     since: Position | undefined,
     counts = true,
-    { channelReplies }: HomeFilter = {},
+    { channelReplies, ...filter }: HomeFilter = {},
   ): LiveStream<FeedItem> {
-    return this.#subscribe('homeTimelineChanges', { kind: 'changes', viewerId, channelReplies }, since, counts);
+    return this.#subscribe('homeTimelineChanges', { kind: 'changes', viewerId, channelReplies, filter }, since, counts);
   }
 
   listTimeline(viewerId: UserId, listId: ListId, since: Position | undefined, counts = true): PostStream {
     return this.#subscribe('listTimeline', { kind: 'list', listId, viewerId }, since, counts);
   }
 
-  /** A user's posts and reposts, or a channel's posts, that the viewer may see. */
-  userTimeline(viewerId: UserId | null, ownerId: UserId, since: Position | undefined, counts = true): PostStream {
-    return this.#subscribe(isChannelId(ownerId) ? 'channelTimeline' : 'userTimeline', { kind: 'user', ownerId, viewerId }, since, counts);
+  /** A user's posts and reposts, or a channel's posts, that the viewer may see. Only a channel can have a `filter`. */
+  userTimeline(viewerId: UserId | null, ownerId: UserId, since: Position | undefined, counts = true, filter: PostFilter = {}): PostStream {
+    return this.#subscribe(
+      isChannelId(ownerId) ? 'channelTimeline' : 'userTimeline',
+      { kind: 'user', ownerId, viewerId, filter },
+      since,
+      counts,
+    );
   }
 
   /** The public posts with a hashtag or, without one, those in `scope`. */

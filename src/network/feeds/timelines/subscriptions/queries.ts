@@ -4,7 +4,9 @@ import { positionParameter, unpackPosition, positionOrNull, type Position } from
 import { plainArray, type Queryable } from '../../../../projections/postgres/database.ts';
 import { hiddenFrom, isMutedOrBlocked } from '../../../visibility/accounts-sql.ts';
 import { selectTaggedEntries } from '../../../content/posts/tagged-sql.ts';
-import { homeEntries, homeCtes, type HomeFilter } from '../home.ts';
+import { homeEntries, homeCtes, type HomeFilter, type HomeOptions } from '../home.ts';
+import type { PostFilter } from '../filters/filter.ts';
+import { bindFilter, type FilterSql } from '../filters/sql.ts';
 import { entryRows, type EntryColumns } from '../../../model/rows/entry-row.ts';
 import { live } from '../../../model/sql/live-schema.ts';
 import { isListedFor } from '../../../visibility/sql.ts';
@@ -67,16 +69,16 @@ interface CatchUpQuery {
 
 export const afterCursor = 'place > $2 order by place limit $3';
 
-const home = ({ channelReplies }: HomeFilter): CatchUpQuery => ({
-  name: `home-hand-over${channelReplies ? ' replies' : ''}`,
+const home = ({ channelReplies }: HomeOptions, filter: FilterSql): CatchUpQuery => ({
+  name: `home-hand-over${channelReplies ? ' replies' : ''}${filter.variant}`,
   with: homeCtes('$1'),
-  entries: `select * from (${homeEntries('$1', afterCursor, { channelReplies })}) entries order by place limit $3`,
+  entries: `select * from (${homeEntries('$1', afterCursor, { channelReplies }, filter)}) entries order by place limit $3`,
 });
 
 /** Adds removals and the reset flag. Any deleted post may have had a followed hashtag, so deletions reset viewers who follow one. */
-const homeChanges = (filter: HomeFilter): CatchUpQuery => ({
-  ...home(filter),
-  name: `home-changes-hand-over${filter.channelReplies ? ' replies' : ''}`,
+const homeChanges = (options: HomeOptions, filter: FilterSql): CatchUpQuery => ({
+  ...home(options, filter),
+  name: `home-changes-hand-over${options.channelReplies ? ' replies' : ''}${filter.variant}`,
   more: `,
     (select string_agg(concat_ws(' ', post_id, owner_id, place, ended, is_secret), ',') from (
       select entries.* from known cross join lateral (
@@ -106,12 +108,12 @@ const userTimeline: CatchUpQuery = {
 };
 
 /** `$4` is the channel. */
-const channelTimeline: CatchUpQuery = {
-  name: 'channel-hand-over',
+const channelTimeline = (filter: FilterSql): CatchUpQuery => ({
+  name: `channel-hand-over${filter.variant}`,
   with: hiddenFrom('$1::uuid'),
-  entries: channelEntriesSql('$1::uuid', '$4::uuid', 'all', afterCursor),
+  entries: channelEntriesSql('$1::uuid', '$4::uuid', 'all', afterCursor, filter),
   more: `, (select channel_id from ${live}.channel_managers where (channel_id, user_id) = ($4, $1)) as managed_channel`,
-};
+});
 
 const publicTimeline = (filter: PublicFilter): CatchUpQuery => ({
   name: `public-hand-over ${filter.scope}${filter.includesChannels ? ' channels' : ''}`,
@@ -135,7 +137,8 @@ export async function readHomeCatchUp(
   limit: number,
   filter: HomeFilter = {},
 ): Promise<CatchUp> {
-  return (await readCatchUp(db, logId, home(filter), [viewer, placeOrNull(after), limit + 1])).catchUp;
+  const bound = bindFilter(filter, 4);
+  return (await readCatchUp(db, logId, home(filter, bound), [viewer, placeOrNull(after), limit + 1, ...bound.values])).catchUp;
 }
 
 export async function readHomeChangesCatchUp(
@@ -146,10 +149,12 @@ export async function readHomeChangesCatchUp(
   limit: number,
   filter: HomeFilter = {},
 ): Promise<ChangesCatchUp> {
-  const { catchUp, more } = await readCatchUp<ChangesColumns>(db, logId, homeChanges(filter), [
+  const bound = bindFilter(filter, 4);
+  const { catchUp, more } = await readCatchUp<ChangesColumns>(db, logId, homeChanges(filter, bound), [
     viewer,
     positionParameter(after),
     limit + 1,
+    ...bound.values,
   ]);
   const gone = (more?.gone?.split(',') ?? []).map((text): RemovedEntry => {
     const [post_id, owner_id, place, ended, isSecret] = text.split(' ') as [PostId, UserId, string, string, 't' | 'f'];
@@ -202,9 +207,11 @@ export async function readUserCatchUp(
   owner: UserId,
   after: Position | undefined,
   limit: number,
+  filter: PostFilter = {},
 ): Promise<CatchUp> {
-  const query = isChannelId(owner) ? channelTimeline : userTimeline;
-  return (await readCatchUp(db, logId, query, [viewer, placeOrNull(after), limit + 1, owner])).catchUp;
+  const bound = bindFilter(filter, 5);
+  const query = isChannelId(owner) ? channelTimeline(bound) : userTimeline;
+  return (await readCatchUp(db, logId, query, [viewer, placeOrNull(after), limit + 1, owner, ...bound.values])).catchUp;
 }
 
 export async function readPublicCatchUp(

@@ -26,7 +26,7 @@ export async function readSnapshot(
   after: Position,
 ): Promise<Snapshot> {
   const limit = limits.resumeEntriesMax;
-  const { viewerId } = timeline;
+  const { viewerId, filter } = timeline;
   const needsFollowees = timeline.kind === 'user' || timeline.kind === 'list' || (timeline.kind === 'public' && timeline.includesChannels);
   const toSnapshot = (found: CatchUp, owners: Iterable<UserId>, otherItems: readonly FeedItem[] = []): Snapshot => {
     const { position } = found;
@@ -49,11 +49,11 @@ export async function readSnapshot(
   };
   switch (timeline.kind) {
     case 'home': {
-      const found = await readModel.homeCatchUp(timeline.viewerId, after, limit, timeline);
+      const found = await readModel.homeCatchUp(timeline.viewerId, after, limit, { ...timeline, ...filter });
       return toSnapshot(found, [timeline.viewerId, ...found.followees]);
     }
     case 'changes': {
-      const found = await readModel.homeChangesCatchUp(timeline.viewerId, after, limit, timeline);
+      const found = await readModel.homeChangesCatchUp(timeline.viewerId, after, limit, { ...timeline, ...filter });
       return toChanges(found, [timeline.viewerId, ...found.followees]);
     }
     case 'list': {
@@ -62,7 +62,7 @@ export async function readSnapshot(
       return { ...snapshot, view: { ...snapshot.view, replyPolicy: found.replyPolicy } };
     }
     case 'user':
-      return toSnapshot(await readModel.userCatchUp(viewerId, timeline.ownerId, after, limit), [timeline.ownerId]);
+      return toSnapshot(await readModel.userCatchUp(viewerId, timeline.ownerId, after, limit, filter), [timeline.ownerId]);
     case 'public':
       return toSnapshot(await readModel.publicCatchUp(viewerId, timeline.tag, after, limit, timeline), []);
     case 'notifications': {

@@ -9,9 +9,12 @@ import type { NotificationKind } from '../../notifications/notification.ts';
 import { isListedFor } from '../../../visibility/policy.ts';
 import { isInScope, type PublicFilter } from '../scope.ts';
 import type { Entry } from '../entry.ts';
+import { isFiltered, matchesFilter, type PostFilter } from '../filters/filter.ts';
 
 /** The timeline that a subscription watches. `viewerId` is null for an anonymous viewer. */
-export type Timeline =
+export type Timeline = TimelineSource & { readonly filter?: PostFilter };
+
+type TimelineSource =
   /** `changes` also receives removals and resets. */
   | { readonly kind: 'home' | 'changes'; readonly viewerId: UserId; readonly channelReplies?: boolean | undefined }
   | { readonly kind: 'list'; readonly listId: ListId; readonly viewerId: UserId }
@@ -49,6 +52,7 @@ export interface Audience {
 /** Whether the timeline shows the item. An item that is not loaded yet passes, and is checked again after loading. */
 export function shows({ timeline, view }: Pick<Audience, 'timeline' | 'view'>, { entry, loaded, ownerId }: PostItem): boolean {
   if (!entry) return !loaded;
+  if (timeline.filter && !matchesFilter(timeline.filter, entry)) return false;
   // The posts of inactive authors are never loaded.
   const authorState = entry.row.limited ? 'limited' : 'active';
   if (timeline.kind === 'user') return showsOnProfile(view, entry, authorState);
@@ -77,7 +81,7 @@ export function isHome({ kind }: Timeline): boolean {
 }
 
 export function timelineKey(timeline: Timeline): string {
-  const { kind, viewerId } = timeline;
+  const { kind, viewerId, filter } = timeline;
   const subject =
     kind === 'user'
       ? timeline.ownerId
@@ -88,5 +92,6 @@ export function timelineKey(timeline: Timeline): string {
           : 'channelReplies' in timeline && timeline.channelReplies
             ? 'replies'
             : null;
-  return `${kind}/${subject ?? ''}/${viewerId ?? ''}`;
+  const variant = filter && isFiltered(filter) ? ` ${filter.onlyMedia === true} ${filter.tag ?? ''}` : '';
+  return `${kind}/${subject ?? ''}/${viewerId ?? ''}${variant}`;
 }
