@@ -67,12 +67,12 @@ export const channelsTexts = {
     ar: 'منشوراتك في القنوات',
   },
   'channels.ownPostsHint': {
-    en: 'These posts do not appear on your profile. You can delete them even after you have left a channel.',
-    de: 'Diese Beiträge erscheinen nicht in deinem Profil. Du kannst sie auch löschen, nachdem du einen Kanal verlassen hast.',
-    es: 'Estas publicaciones no aparecen en tu perfil. Puedes eliminarlas incluso después de salir de un canal.',
-    fr: 'Ces publications n’apparaissent pas sur ton profil. Tu peux les supprimer même après avoir quitté un canal.',
-    ja: 'これらの投稿はプロフィールには表示されません。チャンネルを退出した後でも削除できます。',
-    ar: 'لا تظهر هذه المنشورات في ملفك الشخصي. يمكنك حذفها حتى بعد مغادرة القناة.',
+    en: 'On your profile, these posts appear only to people who can read their channel. You can delete them even after you have left a channel.',
+    de: 'In deinem Profil sieht diese Beiträge nur, wer ihren Kanal lesen kann. Du kannst sie auch löschen, nachdem du einen Kanal verlassen hast.',
+    es: 'En tu perfil, solo ven estas publicaciones quienes pueden leer su canal. Puedes eliminarlas incluso después de salir de un canal.',
+    fr: 'Sur ton profil, ces publications ne sont visibles que par les personnes qui peuvent lire leur canal. Tu peux les supprimer même après avoir quitté un canal.',
+    ja: 'プロフィールでは、これらの投稿はそのチャンネルを読める人にだけ表示されます。チャンネルを退出した後でも削除できます。',
+    ar: 'لا تظهر هذه المنشورات في ملفك الشخصي إلا لمن يمكنهم قراءة قناتها. يمكنك حذفها حتى بعد مغادرة القناة.',
   },
   'channels.create': {
     en: 'Create a channel',

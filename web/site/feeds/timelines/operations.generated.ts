@@ -63,7 +63,7 @@ export const publicTimelineQuery = (
 
 export type UserTimelineQuery = { readonly parent: { readonly page: PostPage } | null };
 export const userTimelineQuery = (
-  "query($handle:String!$replies:Boolean!$first:Int$after:String){parent:user(handle:$handle){page:posts(replies:$replies first:$first after:$after){...PostPage}}}" + postPageFragment + edgeFragment + pageInfoFragment + postFragment + postContentFragment + userFragment + mediaFragment
+  "query($handle:String!$replies:Boolean!$first:Int$after:String){parent:user(handle:$handle){page:posts(includeChannels:true replies:$replies first:$first after:$after){...PostPage}}}" + postPageFragment + edgeFragment + pageInfoFragment + postFragment + postContentFragment + userFragment + mediaFragment
 ) as Operation<UserTimelineQuery, {
   readonly handle: string;
   readonly replies: boolean;
@@ -73,7 +73,7 @@ export const userTimelineQuery = (
 
 export type UserMediaQuery = { readonly parent: { readonly page: PostPage } | null };
 export const userMediaQuery = (
-  "query($handle:String!$first:Int$after:String){parent:user(handle:$handle){page:posts(onlyMedia:true first:$first after:$after){...PostPage}}}" + postPageFragment + edgeFragment + pageInfoFragment + postFragment + postContentFragment + userFragment + mediaFragment
+  "query($handle:String!$first:Int$after:String){parent:user(handle:$handle){page:posts(includeChannels:true onlyMedia:true first:$first after:$after){...PostPage}}}" + postPageFragment + edgeFragment + pageInfoFragment + postFragment + postContentFragment + userFragment + mediaFragment
 ) as Operation<UserMediaQuery, {
   readonly handle: string;
   readonly first?: number | null;
