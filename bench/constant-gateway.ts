@@ -81,6 +81,7 @@ export async function startConstantGateway(node: Node): Promise<ConstantGateway>
     readBackups: async () => ({ soundAt: null, ageSeconds: null, continuous: null }),
     eventFeed: {} as EventFeed,
     imports: {} as NetworkServices['imports'],
+    listBestReplies: {} as NetworkServices['listBestReplies'],
     externalPosts: {} as NetworkServices['externalPosts'],
     hasEmbeddedLog: false,
     evidenceLog: log,

@@ -5,6 +5,7 @@ import { markReadByReaction } from '../../network/feeds/channel-activity/mark-re
 import { ChannelWatchers } from '../../network/feeds/channel-activity/watchers.ts';
 import { createReadMarkers } from '../../network/feeds/notifications/read-markers.ts';
 import { ReadWatchers } from '../../network/feeds/notifications/read-watchers.ts';
+import { listBestReplies } from '../../network/feeds/ranked/best-replies.ts';
 import { SiteCandidates } from '../../network/feeds/ranked/candidates/site-cache.ts';
 import { RankingStore } from '../../network/feeds/ranked/rankings/store.ts';
 import { SearchIndexReader } from '../../network/feeds/search/index-reader.ts';
@@ -30,6 +31,7 @@ type FeedsServices = TimelineServices &
     | 'postStateWatchers'
     | 'webPush'
     | 'pushNotifier'
+    | 'listBestReplies'
     | 'popular'
     | 'rankings'
     | 'siteCandidates'
@@ -65,6 +67,7 @@ export function startFeeds(wiring: Wiring, earlier: Earlier): FeedsServices {
     postStateWatchers,
     webPush,
     pushNotifier: webPush,
+    listBestReplies,
     popular,
     rankings: new RankingStore(ports.database, ports.clock),
     siteCandidates: new SiteCandidates(earlier.readModel, ports.clock),

@@ -179,6 +179,7 @@ export async function startSystem(
     readBackups: async () => ({ soundAt: null, ageSeconds: null, continuous: null }),
     eventFeed: openEventFeed({ log, clock: systemClock }),
     imports: {} as NetworkServices['imports'],
+    listBestReplies: {} as NetworkServices['listBestReplies'],
     externalPosts: {} as NetworkServices['externalPosts'],
     hasEmbeddedLog: false,
     evidenceLog: log,

@@ -84,6 +84,22 @@ describe('threads', () => {
     expect(((await again.json()) as Json)['descendants'].map(({ content }: Json) => content)).toEqual([first, '<p>Nested</p>', ...later]);
   });
 
+  test('a page of replies with their own replies starts no backfill for each of them', async () => {
+    const root = bob.note('Parent of a page');
+    const reply = bob.note('Listed', { inReplyTo: root['id'] });
+    const { id } = (await resolve(root['id']))['post'];
+    const { id: replyId } = (await resolve(reply['id']))['post'];
+    listReplies(reply, [bob.note('Below the listed one', { inReplyTo: reply['id'] })]);
+    await settled();
+    const page = 'replies(order: OLDEST) { edges { node { linesBelow { id } } } }';
+    await readPost(ada, id, page);
+    await settled();
+    expect(await readPost(ada, id, page)).toEqual({ replies: { edges: [{ node: { linesBelow: [] } }] } });
+    await readPost(ada, replyId, 'linesBelow { id }');
+    await settled();
+    expect(await readPost(ada, replyId, 'replyCount')).toEqual({ replyCount: 1 });
+  });
+
   test('a topic is fetched from its context, and a delivered reply does not wait for that', async () => {
     const context = `${peer.origin}/topic/1`;
     const root = bob.note('Topic', { context });

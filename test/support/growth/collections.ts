@@ -131,7 +131,11 @@ export async function growCollections(site: Site, size: number): Promise<void> {
   await growFilteredTimelines(site, step);
 
   const byStar = (postId: string | undefined) => ({ postId: postId!, authorId: idOf('star') });
-  await step((fan) => post(fan, { inReplyTo: byStar(ids['post']) }));
+  await step(async (fan) => {
+    const postId = await post(fan, { inReplyTo: byStar(ids['post']) });
+    // The order `BEST` ranks only replies that have reactions.
+    await send('replier', { type: 'LikePost', postId, authorId: idOf(fan) });
+  });
   await step((fan) => send(fan, { type: 'Repost', ...byStar(ids['post']) }));
   const textOf = (fan: string) => `Look, @shy #topic${fan} #trend${Math.floor(numberOf(fan) / 10)}`;
   await step((fan) => post(fan, { text: textOf(fan), details: { quote: byStar(ids['quoted']) } }));

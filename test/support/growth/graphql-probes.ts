@@ -111,6 +111,8 @@ export const graphqlProbes: readonly Probe[] = [
   fieldPages('Post.likedBy', 'reader', ofPost(`likedBy($page) ${users}`)),
   fieldPages('Post.repostedBy', 'reader', ofPost(`repostedBy($page) ${users}`)),
   fieldPages('Post.replies', 'reader', ofPost(`replies($page) ${posts}`)),
+  fieldPages('Post.replies, oldest first', 'reader', ofPost(`replies(order: OLDEST, $page) ${posts}`)),
+  fieldPages('Post.replies, best first', 'reader', ofPost(`replies(order: BEST, $page) ${posts}`)),
   // `skip` is an offset, so only limits.threadWalkStepsMax bounds the cost of a deep page.
   fieldPages('Post.thread', 'reader', ofPost(`thread($page) { ${post} }`), { share: 0 }),
   fieldPages('Post.linesBelow', 'reader', ofPost(`linesBelow($page) { cursor: id viewerMayHide post { ${post} } }`)),

@@ -15,9 +15,9 @@ import {
   listDescendantLines,
   listDescendants,
   listOtherParticipants,
-  listReplies,
   watchThread,
 } from './service/read.ts';
+import { listReplies } from './service/replies.ts';
 import { leaveThread, rejoinThread, setReplyRule } from './service/settings.ts';
 import type { ThreadLine } from '../../model/rows/thread-line.ts';
 import type { ThreadChange } from './watchers.ts';

@@ -1,8 +1,9 @@
 import { limits } from '../../../config/limits.ts';
-import { packPosition, unpackPosition, type Position } from '../../../events/position.ts';
+import { packPosition, unpackPosition } from '../../../events/position.ts';
 import { pageRange, toConnection, type Connection, type PageArguments } from '../../../gateway/connections.ts';
 import type { Page } from '../../../projections/pages.ts';
 import { isHiddenReply } from '../../content/threads/rules.ts';
+import type { ReadOldest } from '../../content/threads/service/replies.ts';
 import type { Context } from '../../model/context.ts';
 import type { PostRow } from '../../model/rows/post-row.ts';
 import { live } from '../../model/sql/live-schema.ts';
@@ -12,9 +13,6 @@ import { canViewPost } from '../../visibility/sql.ts';
 import { selectPopular } from './popularity/popular-posts.ts';
 import { tallyColumns } from './popularity/tally.ts';
 import { openRanking, takeShown, type OpenRanking } from './rankings/open.ts';
-
-/** Reads a post's direct replies, oldest first. */
-type ReadOldest = (range: { readonly count: number; readonly after?: Position }) => Promise<Page<PostRow>>;
 
 type Edge = Connection<PostRow>['edges'][number];
 

@@ -78,6 +78,8 @@ export type RecordKind = 'DECISION' | 'ENDED' | 'NOTE' | 'APPEAL' | 'APPEAL_GRAN
 
 export type RemovalAuthority = 'MANAGER' | 'SERVER' | 'STAFF';
 
+export type ReplyOrder = 'NEWEST' | 'OLDEST' | 'BEST';
+
 export type ReportOutcome = 'OPEN' | 'ACTED' | 'DISMISSED' | 'CLOSED';
 
 export type Role = 'OPERATOR' | 'MODERATOR';
@@ -3352,6 +3354,7 @@ export interface FieldArguments {
   'Post.replies': {
     readonly first?: number | null;
     readonly after?: string | null;
+    readonly order: ReplyOrder | null;
   };
   'Post.repostedBy': {
     readonly first?: number | null;

@@ -1,40 +1,28 @@
 import type { UserId } from '../../../../events/ids.ts';
-import { toConnection, pageRange, type Connection, type PageArguments } from '../../../../gateway/connections.ts';
 import { apiError, badUserInput } from '../../../../gateway/errors.ts';
 import type { LiveStream } from '../../../../gateway/live/live-stream.ts';
 import { serverMessage } from '../../../../i18n/server-message.ts';
 import { all, when, type MaybePromise } from '../../../../platform/maybe-promise.ts';
 import type { Context } from '../../../model/context.ts';
-import { postEdge } from '../../../model/rows/edges.ts';
 import type { FeedItem } from '../../../model/live/feed-item.ts';
 import { findPost } from '../../../model/lookups.ts';
-import { createPageLoader } from '../../../model/loaders/page-loader.ts';
 import { parsePostId, type PostId } from '../../../model/values/post-id.ts';
 import type { PostRow } from '../../../model/rows/post-row.ts';
 import type { UserRow } from '../../../model/rows/user-row.ts';
 import { loadAddressees, findOtherParticipants } from '../addressees.ts';
 import { readDescendantIds } from '../descendants.ts';
 import { loadParticipation } from '../participation.ts';
-import { readAncestors, readAncestorIds, readReplies, readDescendants } from '../queries.ts';
+import { readAncestors, readAncestorIds, readDescendants } from '../queries.ts';
 import { loadLine } from '../lines.ts';
 import type { ThreadLine } from '../../../model/rows/thread-line.ts';
 import { loadThreadState, type ThreadState } from '../state.ts';
+import { listedParents } from './replies.ts';
 
 /** The most ancestors or descendants that one call returns. */
 const postsMax = 4_096;
 
 /** The most lines that one call returns. Lines include placeholders for posts that are deleted or hidden from the viewer. */
 const linesMax = 500;
-
-/** The direct replies to a post, newest first. */
-export async function listReplies(context: Context, { id }: PostRow, args: PageArguments): Promise<Connection<PostRow>> {
-  const { database, logId } = context.services;
-  const kind = `replies/${id}`;
-  const pages = context.loaders.once('replies', () =>
-    createPageLoader((posts: readonly PostId[], range) => readReplies(database, logId, context.viewerId, posts, range)),
-  );
-  return toConnection(await pages.load(id, pageRange(args, kind, logId)), logId, (row) => postEdge(kind, row));
-}
 
 /** The nearest ancestors of a post, ending with its parent. */
 export function listAncestors({ services, viewerId }: Context, post: PostRow, count = postsMax): MaybePromise<readonly PostRow[]> {
@@ -50,7 +38,7 @@ export async function listDescendants(
   if (!first || first < 1 || first > postsMax) throw badUserInput(`"first" must be from 1 to ${postsMax}, not ${first}.`);
   if (skip && skip < 0) throw badUserInput(`"skip" must be 0 or more, not ${skip}.`);
   const { services, loaders, viewerId } = context;
-  if (post.remote) await services.fediverse?.backfillThread(context, post);
+  if (needsBackfill(context, post)) await services.fediverse?.backfillThread(context, post);
   // Most posts have no replies.
   if ((await loaders.cache?.withCounts(post))?.replyCount === 0) return [];
   return readDescendants(services.database, services.logId, viewerId, post.id, skip ?? 0, first);
@@ -69,14 +57,19 @@ export async function listDescendantLines(
   { first, after }: { readonly first: number; readonly after?: string | null },
 ): Promise<ThreadLine[]> {
   if (first < 1 || first > linesMax) throw badUserInput(`"first" must be from 1 to ${linesMax}, not ${first}.`);
-  const { id, remote } = post;
-  if (remote) await context.services.fediverse?.backfillThread(context, post);
+  const { id } = post;
+  if (needsBackfill(context, post)) await context.services.fediverse?.backfillThread(context, post);
   const cursor = typeof after === 'string' ? parsePostId(after) : null;
   const range = { viewer: context.viewerId, post: id, count: first };
   const cached = cursor === null ? await context.loaders.cache?.threads.descendantIds(context.viewerId, id, first) : undefined;
   const ids = cursor === undefined ? undefined : (cached ?? (await readDescendantIds(context.services.database, range, cursor)));
   if (ids === undefined) throw apiError('CURSOR_INVALID', '"after" must be the id of a reply below this post.');
   return all(ids.map((each) => showLine(context, each)));
+}
+
+/** A page of `replies` must not start a backfill for each of its entries. That of their parent covers them. */
+function needsBackfill(context: Context, { remote, inReplyTo }: PostRow): boolean {
+  return Boolean(remote) && !(inReplyTo !== null && listedParents(context).has(inReplyTo));
 }
 
 export async function getLine(context: Context, postId: PostId): Promise<ThreadLine> {
