@@ -23,6 +23,7 @@ import { threadActivity } from './features/thread-activity.ts';
 import { threads } from './features/threads.ts';
 import { composing } from './features/posts.ts';
 import { reading } from './features/reading.ts';
+import { replyOrder } from './features/reply-order.ts';
 import { removals } from './features/removals.ts';
 import { unsavedChanges } from './features/unsaved-changes.ts';
 import type { Stage } from './features/stage.ts';
@@ -51,6 +52,7 @@ const suites = {
   'private notes on a phone': privateNotes,
   'unsaved changes': unsavedChanges,
   'the reader’s place and focus': reading,
+  'the order of replies, on a phone': replyOrder,
   'a thread with three users, on phones and a desktop': threads,
 };
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { withReply, withoutRedundant } from '../../../web/site/content/threads/reply-tree.ts';
+import { branchesOf, withMissing, withReply, withoutRedundant } from '../../../web/site/content/threads/reply-tree.ts';
 
 /** `a1` is a reply to `a`. */
 const lineOf = (id: string) => ({ id, parentId: id.slice(0, -1) });
@@ -10,6 +10,15 @@ test('inserts a reply after its older siblings and their descendants', () => {
   expect(withReply(lines('a b'), lineOf('a1'))).toEqual(lines('a a1 b'));
   expect(withReply(lines('a a1'), lineOf('a1'))).toEqual(lines('a a1'));
   expect(withReply(lines('b'), lineOf('a1'))).toEqual(lines('b'));
+});
+
+test('splits descendants at the direct replies', () => {
+  expect(branchesOf(lines('a a1 a1x b c c1'))).toEqual([lines('a a1 a1x'), lines('b'), lines('c c1')]);
+  expect(branchesOf([])).toEqual([]);
+});
+
+test('adds missing ids where they were read, and moves no other', () => {
+  expect(withMissing(['live', 'd', 'deleted', 'b'], ['e', 'd', 'c', 'b', 'a'])).toEqual(['e', 'live', 'd', 'c', 'deleted', 'b', 'a']);
 });
 
 test('keeps a placeholder that has replies', () => {

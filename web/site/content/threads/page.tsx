@@ -1,4 +1,4 @@
-import type { ComponentChildren } from 'preact';
+import { Fragment, type ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { siteUrl } from '../../../base/urls.ts';
 import { ApiError } from '../../../base/api.ts';
@@ -10,6 +10,7 @@ import { idAtPath, latestReply, cachedPost, postsInView } from '../../model/post
 import { createThread, type Thread as OpenThread, type ThreadLines } from './thread.ts';
 import { viewer } from '../../model/viewer.ts';
 import { PageHeader } from '../../components/page-header.tsx';
+import { route } from '../../navigation/router.ts';
 import { useViewCache } from '../../navigation/use-view-cache.ts';
 import { Windowed } from '../../components/windowed.tsx';
 import { Composer } from '../posts/composer/composer.tsx';
@@ -19,6 +20,8 @@ import { composeDetached } from '../posts/composer/open.ts';
 import { Placeholder, LineRow, lineMenuItems } from './lines.tsx';
 import { loadParticipation, participationOf } from './participation.ts';
 import { useReading } from './reading.ts';
+import { orderInUrl, ReplyOrderPicker } from './reply-order.tsx';
+import { branchesOf } from './reply-tree.ts';
 import { scrollToReply, sectionLength, useFirstNewReply } from './scroll.ts';
 import { ThreadBar } from './thread-bar.tsx';
 import { ThreadSize } from './thread-size.tsx';
@@ -32,7 +35,7 @@ const ThreadBackfill = lazy(async () => (await import('./backfill.tsx')).ThreadB
 
 /** Shows a post with its ancestors above and its replies below. */
 export function Thread({ path }: { readonly path: string }) {
-  const thread = useViewCache('thread', () => createThread(path, replyAtTop));
+  const thread = useViewCache('thread', () => createThread(path, orderInUrl(), replyAtTop));
   const lines = thread.lines.value;
   const state = thread.state.value;
   const error = state instanceof ApiError ? state : undefined;
@@ -46,6 +49,8 @@ export function Thread({ path }: { readonly path: string }) {
     postsInView.value = ids;
     return () => void (postsInView.value = []);
   }, [lines]);
+  // Two history entries of one post share this component, and can differ in their order.
+  useEffect(() => thread.setOrder(orderInUrl()), [route.value.key]);
   const reply = latestReply.value;
   useEffect(() => void (reply && thread.add(reply)), [reply]);
   // Replying makes the viewer a participant.
@@ -100,8 +105,11 @@ export function Thread({ path }: { readonly path: string }) {
       {post && <ThreadBar post={post} thread={thread.activity} />}
       {viewer.value && <ReplyComposer id={id} />}
       <Outbox parentIds={[id, ...ids]} />
-      {isFirstPost && size}
-      {lines && <Replies {...lines} newIds={newIds} />}
+      <div class="replies-head">
+        {isFirstPost && size}
+        {lines && post && post.replyCount > 1 && <ReplyOrderPicker thread={thread} />}
+      </div>
+      {lines && <Replies {...lines} thread={thread} />}
       <div class="list-end">
         {state === 'loading' && <Spinner />}
         {error && <p>{error.message}</p>}
@@ -143,18 +151,27 @@ function ReplyComposer({ id }: { readonly id: string }) {
 }
 
 /** Lists replies depth first. A line connects a reply to its parent when they are adjacent. */
-function Replies({ focal, below, newIds }: ThreadLines & { readonly newIds: ReadonlySet<string> }) {
+function Replies({ focal, below, thread }: ThreadLines & { readonly thread: OpenThread }) {
+  const newIds = thread.activity.newIds.value;
+  const unfinished = thread.unfinished.value;
+  const unfinishedByEnd = new Map(
+    branchesOf(below).flatMap((branch) => (unfinished?.has(branch[0].id) ? [[branch.at(-1), branch[0]]] : [])),
+  );
   const show = (index: number) => {
     const line = below[index]!;
     const isParentClear = line.parentId === focal.id || line.parentId === below[index - 1]?.id;
+    const start = unfinishedByEnd.get(line);
     return (
-      <LineRow
-        key={line.id}
-        line={line}
-        joins={below[index + 1]?.parentId === line.id}
-        isParentClear={isParentClear}
-        isNew={newIds.has(line.id)}
-      />
+      <Fragment key={line.id}>
+        <LineRow line={line} joins={below[index + 1]?.parentId === line.id} isParentClear={isParentClear} isNew={newIds.has(line.id)} />
+        {start && (
+          <p class="thread-gap branch-end">
+            <button class="button small" type="button" onClick={() => thread.moreBelow(start)}>
+              {t('threads.continue')}
+            </button>
+          </p>
+        )}
+      </Fragment>
     );
   };
   const starts = below.flatMap((_, index) => (index % sectionLength === 0 ? index : []));

@@ -1,6 +1,6 @@
 // Replies are ordered depth first, oldest first, as the API returns them.
 
-interface TreeNode {
+export interface TreeNode {
   readonly id: string;
   readonly parentId: string | null;
 }
@@ -22,4 +22,21 @@ export function withoutRedundant<Line extends TreeNode>(
   const kept: Line[] = [];
   for (const line of lines.toReversed()) if (kept.at(-1)?.parentId === line.id || !isRedundant(line, kept.at(-1))) kept.push(line);
   return kept.toReversed();
+}
+
+/** Splits a post's descendants into its direct replies, each followed by its own descendants. */
+export function branchesOf<Line extends TreeNode>(below: readonly Line[]): [Line, ...Line[]][] {
+  const branches: [Line, ...Line[]][] = [];
+  for (const line of below) {
+    if (line.parentId === below[0]!.parentId) branches.push([line]);
+    else branches.at(-1)!.push(line);
+  }
+  return branches;
+}
+
+/** Adds the ids that `shown` lacks, each after the id that precedes it in `read`. */
+export function withMissing(shown: readonly string[], read: readonly string[]): string[] {
+  const ids = [...shown];
+  for (const [index, id] of read.entries()) if (!ids.includes(id)) ids.splice(ids.indexOf(read[index - 1]!) + 1, 0, id);
+  return ids;
 }

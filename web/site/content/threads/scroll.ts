@@ -33,7 +33,7 @@ export function useFirstNewReply(thread: Thread): void {
     const activity = thread.activity.state.peek()?.threadActivity;
     const newIds = thread.activity.newIds.peek();
     const isFirstPostRead = activity?.threadId === lines.focal.id && (!activity.isUnread || readIds.peek().has(activity.threadId));
-    const isWanted = isFirstPostRead && newIds.size > 0 && scrollY === 0;
+    const isWanted = isFirstPostRead && newIds.size > 0 && scrollY === 0 && thread.order.peek() === 'OLDEST';
     const at = isWanted ? lines.below.findIndex(({ id }) => newIds.has(id)) : -1;
     if (isWanted && at < 0 && state === 'more' && lines.below.length < searchedRepliesMax) return thread.more();
     visit.isSettled = true;

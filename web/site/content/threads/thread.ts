@@ -3,6 +3,8 @@ import { ApiError, execute } from '../../../base/api.ts';
 import { subscribe } from '../../../base/live.ts';
 import { t } from '../../../base/texts.ts';
 import { watchThread, type WatchedThread } from './activity.ts';
+import { createOrderedReplies, type OrderedReplies } from './ordered-replies.ts';
+import type { ReplyOrder } from './ordered-replies.generated.ts';
 import { loadParticipation } from './participation.ts';
 import { withReply, withoutRedundant } from './reply-tree.ts';
 import type { PagedState } from '../../model/pagination.ts';
@@ -40,8 +42,15 @@ export interface Thread {
   readonly state: ReadonlySignal<PagedState>;
   /** It loads together with `lines`, and covers the whole thread. */
   readonly activity: WatchedThread;
+  /** The order of the direct replies. Their own replies are always oldest first. */
+  readonly order: ReadonlySignal<ReplyOrder>;
+  /** Has the ids of the direct replies whose own replies are not all loaded. It is empty while the oldest are first. */
+  readonly unfinished: ReadonlySignal<ReadonlyMap<string, unknown> | undefined>;
   /** Loads the post and its first replies, or the next page of replies. */
   more(): void;
+  /** Loads more replies below an unfinished direct reply. */
+  moreBelow(line: Line): void;
+  setOrder(order: ReplyOrder): void;
   /** Adds the viewer's own reply without waiting for the subscription event. */
   add(reply: Post): void;
   /** Subscribes to changes, and returns a function that unsubscribes. */
@@ -49,7 +58,7 @@ export interface Thread {
 }
 
 /** `topReplyId` returns the reply at the top of the viewport, if the page is scrolled that far. */
-export function createThread(path: string, topReplyId: () => string | undefined): Thread {
+export function createThread(path: string, initialOrder: ReplyOrder, topReplyId: () => string | undefined): Thread {
   const above = signal<readonly Line[]>([]);
   /** The main post, followed by its descendants. */
   const tree = signal<readonly Line[]>([]);
@@ -59,6 +68,9 @@ export function createThread(path: string, topReplyId: () => string | undefined)
   /** The pagination cursor: the last line loaded by a query. Subscription events do not advance it. */
   let cursor: string | undefined;
   let queue = Promise.resolve();
+  const order = signal(initialOrder);
+  /** Loads and sorts the replies, unless the oldest are first. `cursor` then says only whether a page has been loaded. */
+  const ordered = signal(orderedBy(initialOrder));
 
   const indexOf = (id: string | undefined) => tree.peek().findIndex((line) => line.id === id);
   /** Runs queries and subscription events in order, so that a stale response cannot overwrite a newer event. */
@@ -73,33 +85,67 @@ export function createThread(path: string, topReplyId: () => string | undefined)
     throw new ApiError(t('posts.unavailable'), 'NOT_FOUND');
   }
 
+  function orderedBy(next: ReplyOrder): OrderedReplies | undefined {
+    return next === 'OLDEST' ? undefined : createOrderedReplies({ url: path, order: next, isKnown: (id) => indexOf(id) >= 0, requirePost });
+  }
+
+  function setTree(next: readonly Line[]): void {
+    const replies = ordered.peek();
+    tree.value = replies ? [...next.slice(0, 1), ...replies.arrange(next.slice(1))] : next;
+  }
+
   async function readFirstPage(): Promise<void> {
-    const { line, linesAbove, linesBelow, viewerFollowsThread, threadActivity, ...post } = requirePost(
-      await execute(threadQuery, { url: path, first: pageSize }),
-    );
+    const replies = ordered.peek();
+    const [result, branches] = await Promise.all([
+      execute(threadQuery, { url: path, first: replies ? 1 : pageSize }),
+      replies?.readAgain(),
+    ]);
+    const { line, linesAbove, linesBelow, viewerFollowsThread, threadActivity, ...post } = requirePost(result);
     batch(() => {
       activity.show({ viewerFollowsThread, threadActivity });
       above.value = linesAbove.map(storeLine);
       // A post that was opened directly is shown even if its author is muted.
-      showPage([storeLine({ ...line, post })], linesBelow);
+      showPage([storeLine({ ...line, post })], branches ?? linesBelow);
     });
   }
 
   async function readNextPage(after: string): Promise<void> {
-    const { linesBelow } = requirePost(await execute(moreRepliesQuery, { url: path, first: pageSize, after }));
-    batch(() => showPage(tree.peek().slice(0, indexOf(after) + 1), linesBelow, after));
+    const branches = await ordered.peek()?.readNext();
+    const page = branches ?? requirePost(await execute(moreRepliesQuery, { url: path, first: pageSize, after })).linesBelow;
+    batch(() => showPage(tree.peek().slice(0, branches ? 1 : indexOf(after) + 1), page, after));
+  }
+
+  async function readBranch(start: Line): Promise<void> {
+    const replies = ordered.peek();
+    const after = replies?.unfinished.peek().get(start.id);
+    if (!replies || !after) return;
+    const page = await replies.readBranch(start, after);
+    batch(() => addLines(tree.peek().slice(0, indexOf(after) + 1), page));
+  }
+
+  function dropReplies(next: ReplyOrder): void {
+    ordered.value = orderedBy(next);
+    tree.value = tree.peek().slice(0, 1);
+    waiting.value = [];
+    state.value = 'loading';
+    cursor = undefined;
   }
 
   function showPage(before: readonly Line[], page: readonly ThreadLine[], after?: string): void {
-    tree.value = tree.peek().reduce(withReply<Line>, [...before, ...page.map(storeLine)]);
+    addLines(before, page);
     cursor = page.at(-1)?.id ?? after;
-    state.value = page.length < pageSize ? 'end' : 'more';
+    state.value = (ordered.peek()?.hasMore() ?? page.length === pageSize) ? 'more' : 'end';
+  }
+
+  /** The known lines that are in neither list keep their parents. */
+  function addLines(before: readonly Line[], page: readonly ThreadLine[]): void {
+    setTree(tree.peek().reduce(withReply<Line>, [...before, ...page.map(storeLine)]));
   }
 
   /** Reads one page, and further pages up to the line `upTo`. */
   async function read(after: string | undefined, upTo?: string): Promise<void> {
     await (after ? readNextPage(after) : readFirstPage());
-    if (state.peek() === 'more' && indexOf(upTo) > indexOf(cursor)) await read(cursor, upTo);
+    if (!ordered.peek() && state.peek() === 'more' && indexOf(upTo) > indexOf(cursor)) await read(cursor, upTo);
   }
 
   function applyChange(changed: ThreadLine): void {
@@ -107,7 +153,7 @@ export function createThread(path: string, topReplyId: () => string | undefined)
     const isNew = indexOf(line.id) < 0;
     const replace = (known: Line) => (known.id === line.id ? line : known);
     above.value = above.peek().map(replace);
-    tree.value = withReply(tree.peek().map(replace), line);
+    setTree(withReply(tree.peek().map(replace), line));
     if (isNew || line.deleted) activity.refresh(tree.peek()[0]!.id);
     // The parent's reply count has changed.
     if (!isNew && line.deleted && line.parentId) void refreshPost(line.parentId);
@@ -134,6 +180,8 @@ export function createThread(path: string, topReplyId: () => string | undefined)
     waiting,
     state,
     activity,
+    order,
+    unfinished: computed(() => ordered.value?.unfinished.value),
     more() {
       if (state.peek() === 'loading') return;
       const hasFailed = state.peek() instanceof ApiError;
@@ -141,11 +189,20 @@ export function createThread(path: string, topReplyId: () => string | undefined)
       if (hasFailed && cursor) enqueue(() => read(undefined, cursor));
       else enqueue(() => read(cursor));
     },
+    moreBelow: (line) => enqueue(() => readBranch(line)),
+    setOrder(next) {
+      if (next === order.peek()) return;
+      order.value = next;
+      enqueue(() => {
+        batch(() => dropReplies(next));
+        return read(undefined);
+      });
+    },
     add(reply) {
       if (!isOwn(reply)) return;
       // In a channel, replying follows the thread.
       if (indexOf(reply.inReplyTo!.id) >= 0) activity.refresh(tree.peek()[0]!.id);
-      enqueue(() => void (tree.value = withReply(tree.peek(), { id: reply.id, parentId: reply.inReplyTo!.id })));
+      enqueue(() => setTree(withReply(tree.peek(), { id: reply.id, parentId: reply.inReplyTo!.id })));
     },
     subscribe: (id) =>
       subscribe({
