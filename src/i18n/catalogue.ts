@@ -52,6 +52,7 @@ import { profileFieldsTexts } from './catalogue/profile-fields.ts';
 import { profileTexts } from './catalogue/profile.ts';
 import { quotePoliciesTexts } from './catalogue/quote-policies.ts';
 import { quotesTexts } from './catalogue/quotes.ts';
+import { rankedTexts } from './catalogue/ranked.ts';
 import { registrationTexts } from './catalogue/registration.ts';
 import { reportsTexts } from './catalogue/reports.ts';
 import { scheduledPostsTexts } from './catalogue/scheduled-posts.ts';
@@ -125,6 +126,7 @@ export const catalogue = {
   ...profileTexts,
   ...quotePoliciesTexts,
   ...quotesTexts,
+  ...rankedTexts,
   ...registrationTexts,
   ...reportsTexts,
   ...scheduledPostsTexts,

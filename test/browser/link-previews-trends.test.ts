@@ -75,6 +75,7 @@ describe.skipIf((await findBrowser()) === undefined)('link previews and trends o
     const window = await open(site.mod, '/everyone');
     const click = (name: string) => window.getByRole('button', { name, exact: true }).click();
     await click('Explore');
+    await click('Trending');
     await window.getByText('2 people recently').waitFor();
     await window.getByText('on Sunday').waitFor();
     expect(await axeViolations(window, 'main')).toEqual([]);

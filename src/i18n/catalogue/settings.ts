@@ -127,6 +127,14 @@ export const settingsTexts = {
     ja: '自分をメンバー一覧とおすすめに表示しない',
     ar: 'إخفاء حسابي من دليل الأعضاء والاقتراحات',
   },
+  'settings.notSuggestedHint': {
+    en: 'Your posts also stay out of “For you”, trends and the top posts of the site and of hashtags, unless they reach the reader through a follow or a channel. Your likes are not used to recommend posts.',
+    de: 'Deine Beiträge erscheinen dann auch nicht unter „Für dich“, in Trends und in den Top-Beiträgen der Website und von Hashtags, außer jemand sieht sie durch Folgen oder über einen Kanal. Deine Likes werden nicht für Empfehlungen verwendet.',
+    es: 'Tus publicaciones tampoco aparecen en «Para ti», en las tendencias ni entre las destacadas del sitio y de los hashtags, salvo que lleguen a alguien por lo que sigue o por un canal. Tus me gusta no se usan para recomendar publicaciones.',
+    fr: 'Tes publications n’apparaissent pas non plus dans « Pour toi », les tendances et les meilleures publications du site et des hashtags, sauf si elles arrivent par un abonnement ou un canal. Tes mentions J’aime ne servent pas à recommander des publications.',
+    ja: 'フォローやチャンネルを通じて届く場合を除き、あなたの投稿は「おすすめ」、トレンド、サイトやハッシュタグの人気の投稿にも表示されません。あなたのいいねが投稿のおすすめに使われることもありません。',
+    ar: 'لن تظهر منشوراتك أيضًا في «لك» ولا في الرائج ولا ضمن أبرز منشورات الموقع والوسوم، إلا إذا وصلت إلى القارئ عبر متابعة أو قناة. ولا تُستخدم إعجاباتك لاقتراح المنشورات.',
+  },
   'settings.noReadReceipts': {
     en: 'Turn off read receipts',
     de: 'Lesebestätigungen ausschalten',

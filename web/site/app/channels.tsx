@@ -14,10 +14,11 @@ import { PinnedPosts } from '../content/channels/pinned.tsx';
 import type { ChannelProps } from '../content/channels/state.ts';
 import { restorations } from '../content/removals/restore.ts';
 import { useReading } from '../content/threads/reading.ts';
+import { ChannelTop, isTopShown, showTop, useChannelTop } from '../feeds/ranked/channel-top.tsx';
 import { ChannelSearch } from '../feeds/search/channel-search.tsx';
 import { TimelineView } from '../feeds/timelines/timeline-view.tsx';
 import { getTimeline } from '../feeds/timelines/timeline.ts';
-import { route } from '../navigation/router.ts';
+import { replaceQuery, route } from '../navigation/router.ts';
 import { useHistoryState } from '../navigation/use-history-state.ts';
 import { channelPostsSubscription, channelTimelineQuery, ownChannelPostsQuery } from './channels.generated.ts';
 import './channels.css';
@@ -34,7 +35,13 @@ type TimelineTab = keyof typeof timelineTabs;
 
 function ChannelPosts(props: ChannelProps) {
   const { id, name } = props.channel;
-  const [tab, setTab] = useHistoryState<TimelineTab | 'search'>('tab', 'posts');
+  const [savedTab, saveTab] = useHistoryState<TimelineTab | 'search'>('tab', 'posts');
+  const tab = isTopShown() ? 'top' : savedTab;
+  const top = useChannelTop(id, `${isMember(props.channel)} ${restorations.value}`);
+  function setTab(chosen: typeof savedTab): void {
+    saveTab(chosen);
+    if (tab === 'top') replaceQuery('');
+  }
   useReading(isMember(props.channel));
   return (
     <>
@@ -45,6 +52,9 @@ function ChannelPosts(props: ChannelProps) {
             {timelineTabs[each]}
           </button>
         ))}
+        <button type="button" aria-pressed={tab === 'top'} onClick={() => (tab === 'top' ? void top.refresh() : showTop())}>
+          {t('ranked.top')}
+        </button>
         <button
           type="button"
           aria-pressed={tab === 'search'}
@@ -55,7 +65,13 @@ function ChannelPosts(props: ChannelProps) {
           <Icon name="search" />
         </button>
       </div>
-      {tab === 'search' ? <ChannelSearch id={id} /> : <ChannelTimeline {...props} tab={tab} />}
+      {tab === 'search' ? (
+        <ChannelSearch id={id} />
+      ) : tab === 'top' ? (
+        <ChannelTop ranking={top} />
+      ) : (
+        <ChannelTimeline {...props} tab={tab} />
+      )}
     </>
   );
 }

@@ -20,11 +20,11 @@ const cacheMs = 5 * 60_000;
 export function Highlights({ showsMembers }: { readonly showsMembers: boolean }) {
   const data = useHighlights();
   if (!data) return null;
-  const { path } = route.value;
+  const { path, query } = route.value;
   const members = data.directory.edges.map(({ node }) => node).filter(({ handle }) => !isViewer(handle) && canSuggest(handle));
   return (
     <>
-      {data.trendingHashtags.length > 0 && path !== '/explore' && (
+      {data.trendingHashtags.length > 0 && !(path === '/explore' && query.has('trending')) && (
         <section class="highlights">
           <h2>{t('trends.hashtags')}</h2>
           {data.trendingHashtags.map((hashtag) => (

@@ -42,7 +42,12 @@ export function Welcome() {
       {timeline ? (
         <>
           <DemoUsers />
-          <h2 class="welcome-latest">{t('welcome.latest')}</h2>
+          <div class="welcome-latest">
+            <h2>{t('welcome.latest')}</h2>
+            <a class="button small" href={siteUrl('/explore')}>
+              {t('trends.explore')}
+            </a>
+          </div>
           <TimelineView
             label={t('timelines.public')}
             timeline={timeline}

@@ -18,10 +18,12 @@ interface PagedListProps<T> {
   readonly keyOf: (item: T) => string;
   readonly renderItem: (item: T) => ComponentChildren;
   readonly empty: ComponentChildren;
+  /** Replaces the message and the retry button after an error. */
+  readonly error?: ComponentChildren;
 }
 
 /** An infinitely scrolling list. */
-export function PagedList<T>({ label, list, keyOf, renderItem, empty }: PagedListProps<T>) {
+export function PagedList<T>({ label, list, keyOf, renderItem, empty, error }: PagedListProps<T>) {
   const end = useRef<HTMLDivElement>(null);
   const pages = list.pages.value.filter((page) => page.length > 0);
   const state = list.state.value;
@@ -47,7 +49,8 @@ export function PagedList<T>({ label, list, keyOf, renderItem, empty }: PagedLis
         {(state === 'loading' || state === 'more') && <Spinner />}
         {state === 'end' && pages.length === 0 && empty}
         {state === 'end' && pages.length > 0 && <p class="list-bottom">{t('common.endOfList')}</p>}
-        {state instanceof ApiError && (
+        {error}
+        {state instanceof ApiError && !error && (
           <>
             <p>{state.message}</p>
             {state.code !== 'NOT_FOUND' && (

@@ -78,6 +78,12 @@ export function updateEntry(state: object): void {
   rememberVisit();
 }
 
+/** Changes the URL's query, such as `?top=day`, within the current history entry. The scroll position and the focus stay. */
+export function replaceQuery(query: string): void {
+  history.replaceState(history.state, '', `${location.pathname}${query}`);
+  route.value = readRoute();
+}
+
 function rememberVisit(): void {
   lastVisits.set(`${route.peek().path}${location.search}`, history.state as Entry);
 }

@@ -1,3 +1,4 @@
+import type { ComponentChildren } from 'preact';
 import { siteUrl } from '../../../base/urls.ts';
 import { rich, t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
@@ -37,6 +38,10 @@ interface PostRowProps {
   /** The source of the excerpt if the parent has not been loaded. */
   readonly parent?: Summarized | null | undefined;
   readonly more?: MoreItems;
+  /** A line above the post that says why it is in the list. */
+  readonly reason?: ComponentChildren;
+  /** A button beside the author's name. */
+  readonly authorAction?: ComponentChildren;
 }
 
 /** A post in a list. Clicking its background opens its thread. */
@@ -52,6 +57,8 @@ export function PostRow({
   showsParentExcerpt,
   parent,
   more,
+  reason,
+  authorAction,
 }: PostRowProps) {
   const post = cachedPost(id).value;
   if (!post) return null;
@@ -70,6 +77,7 @@ export function PostRow({
       aria-label={`${author.name}: ${summaryOf(post)}`}
       {...cardLinkProps(path)}
     >
+      {reason}
       {isPinned && (
         <p class="post-reason">
           <Icon name="pin" />
@@ -98,6 +106,7 @@ export function PostRow({
           <a class="post-time" href={siteUrl(path)}>
             <Time at={post.createdAt} />
           </a>
+          {authorAction}
         </header>
         {post.channel ? <ChannelLabel channel={post.channel} isPrivate={isPrivate} /> : isPrivate && <FollowersOnlyLabel />}
         {allRepliesAt && (

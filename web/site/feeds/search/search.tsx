@@ -4,6 +4,7 @@ import { locale, rich, t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { createPaged } from '../../model/pagination.ts';
 import { useTitle } from '../../components/page-header.tsx';
+import { ForYouLink } from '../ranked/link.tsx';
 import { SuggestedUsers } from '../suggestions/suggested-users.tsx';
 import { PagedList } from '../../components/paged-list.tsx';
 import { useViewCache } from '../../navigation/use-view-cache.ts';
@@ -69,6 +70,7 @@ export function Search() {
         <>
           <Empty title={t('search.intro')} text={t('search.hint')}>
             {site.federates && viewer.value && <p>{t('fediverse.searchHint')}</p>}
+            <ForYouLink />
           </Empty>
           <SuggestedUsers />
         </>

@@ -9,6 +9,7 @@ import { CommunityHeader } from '../../components/community-header.tsx';
 import { PageHeader } from '../../components/page-header.tsx';
 import { followsNobody, hasFollowedSuggestion } from '../suggestions/suggestions.ts';
 import { SuggestedUsers } from '../suggestions/suggested-users.tsx';
+import { ForYouLink } from '../ranked/link.tsx';
 import { TimelineView } from './timeline-view.tsx';
 import { AddressPrompt } from '../../identity/email/prompt.tsx';
 import { Composer, Outbox, StrandedDrafts } from '../../content/posts/composer/lazy.tsx';
@@ -61,6 +62,7 @@ export function Home() {
           title={t('timelines.homeEmpty')}
           text={isSmallCommunity.value ? t('timelines.homeEmptyCommunityHint') : t('timelines.homeEmptyHint')}
         >
+          {!isSmallCommunity.value && <ForYouLink />}
           {(role.value === 'OPERATOR' || isSmallCommunity.value) && (
             <a class="button" href={siteUrl(role.value === 'OPERATOR' ? '/settings/joining' : '/invite')}>
               {t('setup.inviteTitle')}
@@ -76,7 +78,12 @@ export function Home() {
           <Spinner />
         </div>
       )}
-      {isReady && !showsEmptyState && followsNobody.value && timeline.state.value === 'end' && <SuggestedUsers />}
+      {isReady && !showsEmptyState && followsNobody.value && timeline.state.value === 'end' && (
+        <>
+          <ForYouLink />
+          <SuggestedUsers />
+        </>
+      )}
     </>
   );
 }

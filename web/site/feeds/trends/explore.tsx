@@ -6,17 +6,39 @@ import { Empty } from '../../components/empty.tsx';
 import { PostRow } from '../../content/posts/post.tsx';
 import { role } from '../../identity/roles/role.ts';
 import { useViewCache } from '../../navigation/use-view-cache.ts';
+import { replaceQuery, route } from '../../navigation/router.ts';
+import { ForYou, useForYou } from '../ranked/for-you.tsx';
+import { FeedBar } from '../ranked/ranked-list.tsx';
 import { HashtagRow } from './hashtag-row.tsx';
 import type { TrendInput } from './operations.generated.ts';
 import { RemovedTrends } from './removed.tsx';
 import { createTrends, type Trends } from './trends.ts';
 import './explore.css';
 
+const views = { forYou: t('ranked.forYou'), trending: t('ranked.trending') };
+
 export function Explore() {
-  const trends = useViewCache('trends', createTrends);
+  const isTrending = route.value.query.has('trending');
+  const ranking = useForYou();
   return (
     <>
       <CommunityHeader />
+      <FeedBar
+        label={t('trends.explore')}
+        choices={views}
+        chosen={isTrending ? 'trending' : 'forYou'}
+        onChoose={(view) => replaceQuery(view === 'trending' ? '?trending' : '')}
+        ranking={isTrending ? undefined : ranking}
+      />
+      {isTrending ? <Trending /> : <ForYou ranking={ranking} />}
+    </>
+  );
+}
+
+function Trending() {
+  const trends = useViewCache('trends', createTrends);
+  return (
+    <>
       <TrendLists trends={trends} />
       {role.value && <RemovedTrends trends={trends} />}
     </>

@@ -30,7 +30,7 @@ export function FilterSettings() {
   return (
     <div class="filter-settings">
       <Choice name="strangersApart" label={t('notifications.filter')} hint={t('notifications.filterHint')} />
-      <Choice name="notSuggested" label={t('settings.notSuggested')} />
+      <Choice name="notSuggested" label={t('settings.notSuggested')} hint={t('settings.notSuggestedHint')} />
       <Choice name="hidesReadMarks" label={t('settings.noReadReceipts')} hint={t('settings.noReadReceiptsHint')} />
       <MutedWords words={preferences.value.filters.filter(({ isMutedWord }) => isMutedWord)} />
       <Filters filters={preferences.value.filters.filter(({ isMutedWord }) => !isMutedWord)} />
