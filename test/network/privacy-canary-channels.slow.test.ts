@@ -318,14 +318,13 @@ test.for(Object.keys(allowedCanaries))('queries, routes, exports and log lines l
   expect(secretsIn(logLines.join())).toEqual([]);
 });
 
-test('search, timelines, profiles, unread marks and followed threads show a member the secrets that the crawl looks for', async () => {
+test('search, hashtag timelines, profiles, unread marks and followed threads show a member the secrets that the crawl looks for', async () => {
   const requests = requestsOf(readerOf('member'));
   for (const field of [
     /^search\(.*includeChannels/,
     /^search\(.*channel:/,
     /^hashtagTimeline\(.*includeChannels/,
     /^user\(.*posts\(.*includeChannels/,
-    /^homeTimeline\(.*topic/,
     /viewerActivity/,
     /^notifications\(.*groupThreads/,
   ]) {
@@ -336,6 +335,12 @@ test('search, timelines, profiles, unread marks and followed threads show a memb
     );
     expect(secretsIn([...responses.values()].join()), String(field)).toContain('canaryreply');
   }
+});
+
+test('a filtered home timeline shows a member the secrets that the crawl looks for', async () => {
+  const requests = requestsOf(readerOf('member')).filter((request) => /^homeTimeline\(.*topic/.test(request));
+  const responses = await walk(system.urls[0], readerOf('member').token, requests);
+  expect(secretsIn([...responses.values()].join())).toContain('canaryown');
 });
 
 test('an author who was expelled is not notified about the reactions to their post', async () => {
