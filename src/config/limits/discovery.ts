@@ -38,6 +38,8 @@ export const discoveryLimits = {
   // ---- Ranked feeds
   /** Candidates that a feed ranks. Its sources share them equally. */
   feedCandidatesMax: 1_000,
+  /** Factor by which a feed widens its search if most of the popular posts cannot be shown, or owe their place to reactions that do not count. */
+  feedSearchDepth: 8,
   /** Sources of an extension's feed. */
   feedSourcesMax: 10,
   /** Feeds that one request can rank. Later pages do not count. */

@@ -27,8 +27,8 @@ test('mixes what follows posted, reposted and liked with what is popular, and sa
     posted,
     reposted,
     await postLiked(stranger, 'liked', [friend]),
-    await postLiked(stranger, 'popular', [fan]),
-    await postLiked(stranger, 'recent', []),
+    await postLiked(stranger, 'popular', [fan, site.mod]),
+    await postLiked(stranger, 'recent', [fan]),
     await postLiked(viewer, 'own', [fan]),
     await postLiked(friend, 'a reply', [fan], { inReplyTo: posted }),
   ];
@@ -37,6 +37,12 @@ test('mixes what follows posted, reposted and liked with what is popular, and sa
   expect((await texts(viewer, forYou))[0]).toBe('posted');
   for (const newcomer of [await join(), undefined])
     expect(await texts(newcomer, forYou)).toEqual(expect.arrayContaining(['posted', 'reposted', 'liked', 'popular', 'recent', 'own']));
+});
+
+test("the viewer's own repost does not make a stranger's post a followed one", async () => {
+  const id = await postLiked(stranger, 'reposted', []);
+  await viewer.act('repost', `id: "${id}"`);
+  expect(await reasonsFor([id])).toEqual(['RECENT']);
 });
 
 test('one author has at most three posts on a page, however popular they are', async () => {
@@ -64,7 +70,7 @@ test.each<[string, () => Promise<string>, string]>([
   ['is limited', () => decide(site.mod, friend, 'LIMIT'), 'RECENT'],
   ['is suspended', () => decide(site.mod, friend, 'SUSPEND'), 'RECENT'],
 ])('a like recommends nothing once the friend %s', async (_, change, reason) => {
-  const id = await postLiked(stranger, 'liked', [friend]);
+  const id = await postLiked(stranger, 'liked', [friend, fan]);
   expect(await reasonsFor([id])).toEqual([`LIKED ${friend.handle}`]);
   expect(await change()).toBe('ok');
   expect(await reasonsFor([id])).toEqual([reason]);

@@ -1,6 +1,7 @@
 import { beforeEach, expect, test } from 'vitest';
+import type { Command } from '../../../../src/actors/decider.ts';
 import { userIdOf } from '../../../../src/events/ids.ts';
-import { newPostId } from '../../../../src/network/model/values/post-id.ts';
+import { newPostId, type PostId } from '../../../../src/network/model/values/post-id.ts';
 import type { Handle } from '../../../../src/platform/handle.ts';
 import { quietOperation, type Member } from '../../../support/moderated-site.ts';
 import { useFeedSite } from './feed-site.ts';
@@ -144,16 +145,24 @@ test('one request can rank only ten feeds', async () => {
   await expect(ann.ask(query(11))).rejects.toThrow('at most 10 feeds');
 });
 
-test('finds a popular post behind a thousand newer ones that have likes too', async () => {
+test('finds a popular post behind a thousand newer ones, and behind a thousand whose likes no longer count', async () => {
   const { clock, random, commands, namespace } = site.system.services;
-  const [authorId, fanId] = [await join(), ben].map(({ handle }) => userIdOf(handle as Handle, namespace));
-  await postLiked(ann, 'old favorite #flood', [ben, cyd, dee, site.mod]);
+  const idOf = ({ handle }: Member) => userIdOf(handle as Handle, namespace);
+  const [spammer, accomplice] = [await join(), await join()];
+  const authorId = idOf(spammer);
   const postIds = Array.from({ length: 1_100 }, () => newPostId(clock, random));
-  for (let start = 0; start < postIds.length; start += 100) {
-    const part = postIds.slice(start, start + 100);
-    await Promise.all(part.map((postId) => commands.send(authorId!, { type: 'CreatePost', postId, text: '#flood' })));
-    await Promise.all(part.map((postId) => commands.send(fanId!, { type: 'LikePost', postId, authorId: authorId! })));
+  async function sendForEach(sender: Member, toCommand: (postId: PostId) => Command): Promise<void> {
+    for (let start = 0; start < postIds.length; start += 100)
+      await Promise.all(postIds.slice(start, start + 100).map((postId) => commands.send(idOf(sender), toCommand(postId))));
   }
-  for (const feed of ['name: "top"', top('tag: "flood"')])
-    expect((await texts(dee, feed)).filter((text) => text.includes('#flood')).slice(0, 2)).toEqual(['old favorite #flood', '#flood']);
+  const bestOf = async (feed: string) => (await texts(dee, feed)).filter((text) => text.includes('#flood')).slice(0, 2);
+
+  await postLiked(ann, 'modest #flood', [ben]);
+  await postLiked(ann, 'favorite #flood', [ben, cyd, dee]);
+  await sendForEach(spammer, (postId) => ({ type: 'CreatePost', postId, text: '#flood' }));
+  for (const fan of [spammer, accomplice]) await sendForEach(fan, (postId) => ({ type: 'LikePost', postId, authorId }));
+  for (const feed of ['name: "top"', top('tag: "flood"')]) expect(await bestOf(feed)).toEqual(['favorite #flood', '#flood']);
+
+  expect(await decide(site.mod, accomplice, 'SUSPEND')).toBe('ok');
+  for (const feed of ['name: "top"', top('tag: "flood"')]) expect(await bestOf(feed)).toEqual(['favorite #flood', 'modest #flood']);
 });

@@ -4,7 +4,7 @@ import type { Context, NetworkServices } from '../../../model/context.ts';
 import type { Candidate, Feed, FoundPost } from '../feed.ts';
 import { pointsOf } from '../popularity/tally.ts';
 import { loadCandidates } from './queries.ts';
-import { siteSource, type Source } from './sources.ts';
+import { siteSource, type FindPopular, type PopularPost, type Source } from './sources.ts';
 
 const dayMs = 86_400_000;
 export const periodMs: Readonly<Record<FeedPeriod, number>> = { DAY: dayMs, WEEK: 7 * dayMs, MONTH: 30 * dayMs };
@@ -45,15 +45,42 @@ async function loadFrom(
   const now = Math.round(clock.now());
   // The popular posts of a whole week would crowd out those of today.
   const starts = (period ? [periodMs[period]] : [periodMs.DAY, periodMs.WEEK]).map((ms) => now - ms);
-  async function find({ popular, newest }: Source): Promise<FoundPost[]> {
-    const share = Math.floor((onlyPopular ? count : count / 2) / starts.length);
-    const best = popular ? merge((await Promise.all(starts.map((since) => popular(since, share)))).flat()) : [];
-    return newest && !onlyPopular ? [...best, ...(await newest(count - best.length))] : best;
+  const share = Math.floor((onlyPopular ? count : count / 2) / starts.length);
+  const load = (found: readonly FoundPost[]) =>
+    loadCandidates(database, viewer, merge(found), { since: period ? starts[0]! : -Number.MAX_SAFE_INTEGER, readsData });
+
+  const newest = Promise.all(sources.map(async (source) => (onlyPopular ? [] : ((await source.newest?.(count)) ?? []))));
+  async function loadWith(findBest: (popular: FindPopular, since: number) => Promise<FoundPost[]>): Promise<Candidate[]> {
+    const [best, others] = await Promise.all([
+      Promise.all(sources.map(({ popular }) => Promise.all(popular ? starts.map((since) => findBest(popular, since)) : []))),
+      newest,
+    ]);
+    return load(best.flatMap((lists, index) => merge([...lists.flat(), ...others[index]!]).slice(0, count)));
   }
-  const found = merge((await Promise.all(sources.map(find))).flat());
-  const candidates = await loadCandidates(database, viewer, found, { since: period ? starts[0]! : -Number.MAX_SAFE_INTEGER, readsData });
-  // Only reactions that count make a post popular.
-  return candidates.map((each) => (each.reason === 'POPULAR' && pointsOf(each) === 0 ? { ...each, reason: 'RECENT' } : each));
+
+  const lists: PopularPost[][] = [];
+  let candidates = await loadWith(async (popular, since) => {
+    const list = await popular(since, share);
+    lists.push(list);
+    return list;
+  });
+  if (lists.some((list) => list.length === share && isDiluted(list, candidates)))
+    candidates = await loadWith(async (popular, since) => {
+      const deeper = await load(await popular(since, limits.feedSearchDepth * share));
+      return deeper.sort((a, b) => pointsOf(b) - pointsOf(a)).slice(0, share);
+    });
+  // On a quiet site, even a single reaction puts a post among the most popular.
+  const pointsMin = onlyPopular ? 1 : limits.trendAccountsMin;
+  return candidates.map((each) => (each.reason === 'POPULAR' && pointsOf(each) < pointsMin ? { ...each, reason: 'RECENT' } : each));
+}
+
+/**
+ * Popular posts are found by their stored counts, so a wave of spam that was liked by its own accounts would push out all others, even after
+ * those accounts are suspended. A list is diluted if most of its posts cannot be shown, or got into it by reactions that do not count.
+ */
+function isDiluted(list: readonly PopularPost[], candidates: readonly Candidate[]): boolean {
+  const [ids, cutoff] = [new Set(list.map(({ id }) => id)), list.at(-1)!.reactionsMin];
+  return candidates.filter((post) => ids.has(post.id) && pointsOf(post) >= cutoff).length < list.length / 2;
 }
 
 const precedence = ['FOLLOWED', 'REPOSTED', 'LIKED', 'POPULAR', 'RECENT'] satisfies FoundPost['reason'][];

@@ -15,6 +15,12 @@ import { isShownInFeed, sharesLikes } from '../shown.ts';
 
 // Each statement reads a bounded number of rows, however large the site is. `$1` is the viewer or null.
 
+export interface PopularRow {
+  readonly id: PostId;
+  /** The fewest stored reactions that a post in its tier has. */
+  readonly reactionsMin: number;
+}
+
 interface PopularRange {
   /** Milliseconds since the epoch. */
   readonly since: number;
@@ -25,18 +31,18 @@ export function findPopular(
   db: Queryable,
   viewer: UserId | null,
   { list, includesChannels, since, count }: PopularRange & { readonly list: string; readonly includesChannels: boolean },
-): Promise<{ id: PostId }[]> {
+): Promise<PopularRow[]> {
   return db.query({
     name: 'popular-posts',
-    text: `select post_id as id from (${selectPopular(selectLists('$1::uuid', '$4::text', '$5'), '$2', '$3')}) popular`,
+    text: `select post_id as id, reactions_min as "reactionsMin" from (${selectPopular(selectLists('$1::uuid', '$4::text', '$5'), '$2', '$3')}) popular`,
     values: [viewer, since, count, list, includesChannels],
   });
 }
 
-export function findPopularInHome(db: Queryable, viewer: UserId, { since, count }: PopularRange): Promise<{ id: PostId }[]> {
+export function findPopularInHome(db: Queryable, viewer: UserId, { since, count }: PopularRange): Promise<PopularRow[]> {
   return db.query({
     name: 'popular-posts-in-home',
-    text: `select post_id as id from (${selectPopular(selectHomeLists('$1::uuid'), '$2', '$3')}) popular`,
+    text: `select post_id as id, reactions_min as "reactionsMin" from (${selectPopular(selectHomeLists('$1::uuid'), '$2', '$3')}) popular`,
     values: [viewer, since, count],
   });
 }

@@ -10,20 +10,24 @@ import { readHashtagTimeline } from '../../timelines/hashtags.ts';
 import { readPublicTimeline } from '../../timelines/queries.ts';
 import type { FoundPost } from '../feed.ts';
 import type { Reason } from '../rankings/ranking.ts';
-import { findLikedByFollows, findPopular, findPopularInHome } from './queries.ts';
+import { findLikedByFollows, findPopular, findPopularInHome, type PopularRow } from './queries.ts';
 
 /** A list from which a feed takes candidates. It need not check who may read them. */
 export interface Source {
-  /** Up to `count` of the most popular posts that were written at or after `since`. */
-  readonly popular?: (since: number, count: number) => Promise<FoundPost[]>;
+  readonly popular?: FindPopular;
   readonly newest?: (count: number) => Promise<FoundPost[]>;
 }
+
+/** Up to `count` of the posts that were written at or after `since`, with the highest stored counts first. */
+export type FindPopular = (since: number, count: number) => Promise<PopularPost[]>;
+
+export type PopularPost = FoundPost & PopularRow;
 
 /** The site's posts are the same for everyone, so this source has no viewer. */
 export function siteSource({ database, logId, timelinePages }: Context['services'], includesChannels: boolean): Source {
   return {
     popular: async (since, count) =>
-      (await findPopular(database, null, { list: everyoneTag, includesChannels, since, count })).map(toFound('POPULAR', true)),
+      (await findPopular(database, null, { list: everyoneTag, includesChannels, since, count })).map(toPopular('POPULAR', true)),
     async newest(count) {
       const range = { take: 'first', count } as const;
       const rows = includesChannels
@@ -50,13 +54,13 @@ export async function findSource(
 function homeSource({ services: { database, timelinePages } }: Context, viewerId: UserId): Source {
   const toFollowed = toFound('FOLLOWED', false);
   return {
-    popular: async (since, count) => (await findPopularInHome(database, viewerId, { since, count })).map(toFollowed),
+    popular: async (since, count) => (await findPopularInHome(database, viewerId, { since, count })).map(toPopular('FOLLOWED', false)),
     newest: async (count) =>
-      threadsAmong(nodesOf(await timelinePages.home(viewerId, {}, { take: 'first', count }, false))).map((row) => {
+      threadsAmong(nodesOf(await timelinePages.home(viewerId, {}, { take: 'first', count }, false))).flatMap((row) => {
         const reposterId = row.entry?.repostedBy;
-        return reposterId && reposterId !== viewerId
-          ? { ...toFollowed(row), reason: 'REPOSTED', reasonUserId: reposterId }
-          : toFollowed(row);
+        // What the viewer has reposted is no news to them.
+        if (reposterId === viewerId) return [];
+        return reposterId ? { ...toFollowed(row), reason: 'REPOSTED', reasonUserId: reposterId } : toFollowed(row);
       }),
   };
 }
@@ -88,7 +92,7 @@ async function findUserSource(context: Context, input: string, includesChannels:
     const [page] = await context.services.timelinePages.profiles(
       context.viewerId,
       [userId],
-      { replies: false, reposts: false },
+      { replies: false, reposts: false, includesChannels },
       range,
       false,
     );
@@ -113,7 +117,7 @@ function listSource(
 ): Source {
   return {
     popular: async (since, count) =>
-      (await findPopular(services.database, viewerId, { ...list, since, count })).map(toFound('POPULAR', isRecommended)),
+      (await findPopular(services.database, viewerId, { ...list, since, count })).map(toPopular('POPULAR', isRecommended)),
     newest: async (count) => threadsAmong(await readNewest({ take: 'first', count })).map(toFound('RECENT', isRecommended)),
   };
 }
@@ -125,3 +129,8 @@ const threadsAmong = (rows: readonly PostRow[]): PostRow[] => rows.filter((row) 
 const toFound =
   (reason: Reason, isRecommended: boolean) =>
   ({ id }: Pick<PostRow, 'id'>): FoundPost => ({ id, reason, reasonUserId: null, isRecommended, likedByFollows: 0 });
+
+const toPopular =
+  (reason: Reason, isRecommended: boolean) =>
+  (row: PopularRow): PopularPost =>
+    Object.assign(toFound(reason, isRecommended)(row), row);

@@ -71,13 +71,14 @@ export const keepPopularPosts: AfterBatchHook = {
 };
 
 /**
- * Selects the `post_id` of up to `count` posts that were written at or after `since`: the highest tier first, and within a tier the newest
+ * Selects (post_id, reactions_min) for up to `count` posts that were written at or after `since`: the highest tier first, and within a tier the newest
  * first. `lists` selects the names of the lists. A post appears once for each of them that it is in.
  */
 export const selectPopular = (lists: string, since: string, count: string): string => `
   with lists as materialized (
     select name, (select max(tier) from ${live}.popular_posts where list = name collate "C") as top from (${lists}) named (name))
-  select post_id from generate_series((select max(top) from lists), 1, -1) wanted_tier, lateral (
+  select post_id, ('${plainArray(thresholds)}'::int[])[wanted_tier] as reactions_min
+  from generate_series((select max(top) from lists), 1, -1) wanted_tier, lateral (
     select post_id from lists, lateral (
       select post_id, created_at from ${live}.popular_posts where list = lists.name collate "C" and tier = wanted_tier and created_at >= ${since}
       order by created_at desc limit ${count}) newest
