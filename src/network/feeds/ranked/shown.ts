@@ -8,18 +8,19 @@ import { live } from '../../model/sql/live-schema.ts';
 import { sharedStatement } from '../../model/sql/shared-statement.ts';
 import { doesFollow, hiddenFrom, isHidden, isLimited, type UserSql } from '../../visibility/accounts-sql.ts';
 import { canReadChannel, canViewPost, passesHomeRules } from '../../visibility/sql.ts';
+import { isInAnyChannel } from '../../visibility/timelines-sql.ts';
 import { canPostTrend, isCountedAccount } from '../trends/rules.ts';
 import type { RankedPost } from './rankings/ranking.ts';
 
 // A stored ranking grants no access. Whatever can change is checked when the posts are ranked, and again for each page.
 
 /** A condition on `posts`: it may be put before users who did not choose its author. Remote users have no way to opt out of that. */
-const canBeRecommended = `((posts.in_channel or not posts.unlisted) and posts.remote is null
+const canBeRecommended = `((${isInAnyChannel} or not posts.unlisted) and posts.remote is null
   and (not posts.history or posts.migrated_id is not null) and ${canPostTrend} and ${isCountedAccount('posts.author_id')})`;
 
 /** A condition on `posts`. As in their home timeline, a manager is an ordinary member here. The statement needs `hiddenFrom(viewer)`. */
 export const isShownInFeed = (viewer: UserSql, isRecommended: string): string => `(${canViewPost(viewer)} and ${passesHomeRules(viewer)}
-  and (not posts.in_channel or ${canReadChannel(viewer, 'posts')}) and (not ${isRecommended} or ${canBeRecommended})) is true`;
+  and (not ${isInAnyChannel} or ${canReadChannel(viewer, 'posts')}) and (not ${isRecommended} or ${canBeRecommended})) is true`;
 
 /** The likes of this followed user may bring posts into the viewer's feeds. */
 export const sharesLikes = (viewer: UserSql, user: UserSql): string =>

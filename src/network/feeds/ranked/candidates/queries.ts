@@ -7,6 +7,7 @@ import { live } from '../../../model/sql/live-schema.ts';
 import { isChannel } from '../../../model/values/channel.ts';
 import type { PostId } from '../../../model/values/post-id.ts';
 import { allHiddenFrom } from '../../../visibility/accounts-sql.ts';
+import { isInAnyChannel } from '../../../visibility/timelines-sql.ts';
 import type { Candidate, FoundPost } from '../feed.ts';
 import { selectHomeLists, selectLists } from '../popularity/lists.ts';
 import { selectPopular } from '../popularity/popular-posts.ts';
@@ -67,7 +68,7 @@ export function findLikedByFollows(
         from friends, lateral (select post_id, place from ${live}.likes where user_id = followee
           order by place desc limit least(30, 2 + $2 / (select count(*) + 1 from friends))) latest
         group by post_id order by max(place) desc limit $2) liked
-      where $3 or exists (select from ${live}.posts where posts.id = liked.id and not in_channel offset 0)`,
+      where $3 or exists (select from ${live}.posts where posts.id = liked.id and not ${isInAnyChannel} offset 0)`,
     values: [viewer, count, includesChannels],
   });
 }

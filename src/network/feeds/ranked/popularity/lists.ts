@@ -3,6 +3,7 @@ import { selectHiddenRepostersAndChannels } from '../../../graph/follow-options/
 import { live } from '../../../model/sql/live-schema.ts';
 import { isChannel } from '../../../model/values/channel.ts';
 import type { UserSql } from '../../../visibility/accounts-sql.ts';
+import { isInAnyChannel } from '../../../visibility/timelines-sql.ts';
 import { accessKeySql, accessKeysOf } from '../../timelines/access-keys.ts';
 
 // `popular_posts` files a post under each list that it is in. The name of a list is
@@ -20,7 +21,7 @@ const tagsAndEveryone = `string_to_array(posts.tag_keys, ' ') || '${everyoneTag}
 export const listsOfPost = `case
   when posts.in_reply_to is not null then array[posts.in_reply_to::text]
   when posts.parent_unavailable then '{}'
-  when posts.in_channel then posts.channel_id::text || array(
+  when ${isInAnyChannel} then posts.channel_id::text || array(
     select ${accessKeySql('posts')} || name from unnest(${tagsAndEveryone} || posts.author_id::text) name
     where posts.in_open_channel or name <> '${everyoneTag}')
   when posts.unlisted or posts.remote is not null or (posts.history and posts.migrated_id is null) then array[posts.author_id::text]
