@@ -28,6 +28,7 @@ import { measureSmallSite } from './scenarios/small-site.ts';
 import { measureIdle } from './scenarios/idle.ts';
 import { measureMigration } from './scenarios/migration.ts';
 import { measureChannels } from './scenarios/channels.ts';
+import { measureFeeds } from './scenarios/feeds.ts';
 import { measureContinuousBackup } from './scenarios/continuous-backup.ts';
 
 /** A scenario that measures several things in turn yields each result as soon as it has it. */
@@ -59,6 +60,7 @@ const scenarios = {
   federation: measureFederation,
   migration: measureMigration,
   channels: measureChannels,
+  feeds: measureFeeds,
   compare: measureAgainstCheckout,
   tracing: measureTracing,
   'continuous-backup': measureContinuousBackup,
@@ -78,6 +80,7 @@ const long = new Set<string>([
   'federation',
   'migration',
   'channels',
+  'feeds',
   'compare',
   'tracing',
   'continuous-backup',

@@ -8,7 +8,15 @@ import { settingTypes } from './setting-types.ts';
 
 const root = new URL('../../', import.meta.url);
 
-const benchmarked = ['HomeQuery', 'ThreadQuery', 'NotificationsQuery', 'LikeMutation', 'FollowMutation', 'CreatePostMutation'];
+const benchmarked = [
+  'HomeQuery',
+  'ThreadQuery',
+  'NotificationsQuery',
+  'RankedFeedQuery',
+  'LikeMutation',
+  'FollowMutation',
+  'CreatePostMutation',
+];
 
 /** The generated source files, by their path from the root of the repository. */
 export async function generatedFiles(): Promise<Record<string, string>> {
