@@ -108,6 +108,16 @@ test('a channel is ranked only for its readers, and joins other lists only on re
   }
 });
 
+test("a stranger cannot collect a private account's posts in open channels", async () => {
+  const channel = await createChannel(cyd, 'OPEN', [ann, ben]);
+  await ben.act('follow', `handle: "${ann.handle}"`);
+  await postLiked(ann, 'in the open', [ben], { channel });
+  expect(await ann.act('lockAccount')).toBe('ok');
+  const feed = topOf(ann, 'includeChannels: true');
+  for (const viewer of [dee, undefined]) expect(await texts(viewer, feed)).toEqual([]);
+  for (const viewer of [ann, ben]) expect(await texts(viewer, feed)).toEqual(['in the open']);
+});
+
 test("only followers find followers-only posts among a user's best, and unlisted ones are not among the site's", async () => {
   await ben.act('follow', `handle: "${ann.handle}"`);
   await postLiked(ann, 'unlisted', [ben], { visibility: 'UNLISTED' });

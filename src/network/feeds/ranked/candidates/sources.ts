@@ -85,9 +85,12 @@ function findTagSource(context: Context, tag: string, includesChannels: boolean)
   });
 }
 
-async function findUserSource(context: Context, input: string, includesChannels: boolean): Promise<Source | undefined> {
+async function findUserSource(context: Context, input: string, wantsChannels: boolean): Promise<Source | undefined> {
   const userId = await findUserId(input, context);
   if (userId === undefined) return undefined;
+  const is = (relation: 'locked' | 'follows') => context.loaders.shownRelation(userId, relation);
+  // Strangers can read a private account's posts in an open channel, but no list may collect them by author.
+  const includesChannels = wantsChannels && (userId === context.viewerId || !(await is('locked')) || (await is('follows')));
   return listSource(context, { list: userId, includesChannels, isRecommended: false }, async (range) => {
     const [page] = await context.services.timelinePages.profiles(
       context.viewerId,
