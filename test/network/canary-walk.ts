@@ -25,12 +25,7 @@ import { readZip } from '../support/zip.ts';
  * Values for arguments, keyed by `field.argument` or `argument`, and for paths, keyed by `segment/:name` or `:name`. `others` is the
  * fallback.
  */
-export type Values = Readonly<Record<string, readonly (string | number | boolean | Literal)[]>>;
-
-/** An argument in GraphQL's syntax, such as an input object. */
-interface Literal {
-  readonly literal: string;
-}
+export type Values = Readonly<Record<string, readonly (string | number | boolean)[]>>;
 
 /** Asks for each built-in feed with each source. The default period covers everything that a test writes. */
 export function feedValues(sources: readonly string[]): Values {
@@ -38,7 +33,7 @@ export function feedValues(sources: readonly string[]): Values {
     'feed.name': ['top', 'for-you'],
     'feed.period': [],
     'feed.includeChannels': [true],
-    'feed.source': ['home: true', 'tag: "moth"', 'user: "ada"', ...sources].map((source) => ({ literal: `{ ${source} }` })),
+    'feed.source': ['home: true', 'tag: "moth"', 'user: "ada"', ...sources].map((source) => `{ ${source} }`),
   };
 }
 
@@ -120,7 +115,8 @@ function callsOf({ name, args }: GraphQLField<unknown, unknown>, values: Values)
     .map((given) => (given.trim() === '' ? name : `${name}(${given.trim()})`));
 }
 
-const toArgument = (value: Values[string][number]): string => (typeof value === 'object' ? value.literal : JSON.stringify(value));
+/** A string in braces is an input object. */
+const toArgument = (value: Values[string][number]): string => (/^\{.*\}$/.test(String(value)) ? String(value) : JSON.stringify(value));
 
 /** `kinds` overrides the arguments that add kinds of notification, and each of those would double the number of requests. */
 const isRedundant = (given: string): boolean => /\bkinds:/.test(given) && /\b(include\w+|groupThreads):/.test(given);
@@ -131,7 +127,7 @@ export function pathsOf(values: Values, search: string): string[] {
     const [, before, name] = /^(.*?)(:\w+|\*)/.exec(segment) ?? [];
     if (name === undefined) return [segment];
     const known = values[`${all[at - 1]}/${name}`] ?? values[name] ?? values['others']!;
-    return known.map((value) => `${before}${value as string}`);
+    return known.map((value) => `${before}${value}`);
   };
   const paths = [...routes]
     .filter((route) => !/\/streaming|\.(js|css|woff2|png)$/.test(route))

@@ -1,10 +1,9 @@
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { limits } from '../../../../src/config/limits.ts';
-import { newEventId } from '../../../../src/events/ids.ts';
+import { newEventId, type UserId } from '../../../../src/events/ids.ts';
 import { Ranking } from '../../../../src/network/feeds/ranked/rankings/ranking.ts';
 import { RankingStore } from '../../../../src/network/feeds/ranked/rankings/store.ts';
 import { formatRankCursor, parseRankCursor } from '../../../../src/network/feeds/ranked/rankings/cursors.ts';
-import type { UserId } from '../../../../src/events/ids.ts';
 import { newPostId } from '../../../../src/network/model/values/post-id.ts';
 import type { Member } from '../../../support/moderated-site.ts';
 import { useFeedSite } from './feed-site.ts';
