@@ -266,7 +266,7 @@ test('a thread that was opened before needs queries only for its size and its fo
   fast.statements.length = 0;
   await compareQuery('many replies', ada, threadQuery, { url, first: cachedRepliesMax });
   const names = fast.statements.filter((name) => /^(known-|post|thread-|descendants|unread-)/.test(name));
-  expect(names.toSorted()).toEqual(['thread-counts', 'thread-follows']);
+  expect(names.toSorted()).toEqual(['thread-states']);
 });
 
 test('a follow of a private account is a request, whenever the gateway learned that the account is private', async () => {
