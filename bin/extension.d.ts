@@ -90,7 +90,7 @@ export interface Feed<Loaded = any> {
   readonly sources: readonly FeedSource[];
   /** Includes only posts that were written in this period, unless the request names another. */
   readonly period?: FeedPeriod;
-  /** The most posts by one author among any 20 consecutive ones. The feed ends when it cannot keep to this. */
+  /** The most posts by one author among any 20 consecutive ones. Other posts move down, and are dropped if no other authors are left. */
   readonly postsPerAuthor?: number;
   /** Runs once for each ranking, with all candidates. Its result is passed to `score`. */
   readonly load?: (posts: readonly FeedPost[], context: ReadContext) => MaybePromise<Loaded>;
@@ -113,10 +113,10 @@ export interface FeedPost {
   readonly channelId: string | null;
   /** It has a fraction, and is never negative. */
   readonly ageHours: number;
-  /** The accounts that liked it. As in `reposts` and `replies`, its author and limited and suspended accounts do not count. */
+  /** The number of accounts that liked it. As in `reposts` and `replies`, its author and limited and suspended accounts do not count. */
   readonly likes: number;
   readonly reposts: number;
-  /** The accounts that replied to it directly, except with a followers-only reply. */
+  /** The number of accounts that replied to it directly, except with a followers-only or hidden reply. */
   readonly replies: number;
   readonly hasMedia: boolean;
   readonly topics: readonly string[];

@@ -88,7 +88,7 @@ export interface StarlingSettings {
   readonly ffmpeg?: string | undefined;
   /** Base URL for image links, such as a CDN in front of the gateway (default: the public URL). */
   readonly mediaUrl?: string | undefined;
-  /** JavaScript module that adds tables, GraphQL fields and a rule for posts; experimental (default: none). */
+  /** JavaScript module that adds tables, GraphQL fields, feeds and a rule for posts; experimental (default: none). */
   readonly extension?: string | URL | undefined;
   /** Space for each user's images, videos and audio files (default: no limit). */
   readonly storageQuota?: number | undefined;

@@ -287,7 +287,7 @@ export const settings = {
     environment: 'STARLING_EXTENSION',
     flag: 'extension',
     placeholder: 'FILE',
-    description: 'JavaScript module that adds tables, GraphQL fields and a rule for posts; experimental (default: none)',
+    description: 'JavaScript module that adds tables, GraphQL fields, feeds and a rule for posts; experimental (default: none)',
   },
   storageQuota: {
     environment: 'STARLING_STORAGE_QUOTA',

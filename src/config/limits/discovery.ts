@@ -38,7 +38,7 @@ export const discoveryLimits = {
   // ---- Ranked feeds
   /** Candidates that a feed ranks. Its sources share them equally. */
   feedCandidatesMax: 1_000,
-  /** Factor by which a feed widens its search if most of the popular posts cannot be shown, or owe their place to reactions that do not count. */
+  /** Factor by which a feed widens its search if most of the popular posts cannot be shown, owe their place to reactions that do not count, or are by a few authors. */
   feedSearchDepth: 8,
   /** Sources of an extension's feed. */
   feedSourcesMax: 10,

@@ -19,7 +19,7 @@ export const replies = readModelTable({
   indexes: {
     replies_by_parent: '(parent_id, place)',
     replies_by_thread: '(thread_id, place)',
-    repliers_by_parent: '(parent_id, replier_id) where replier_id is not null',
+    repliers_by_parent: '(parent_id, replier_id) include (post_id) where replier_id is not null',
   },
   addedBy: {
     PostCreated: rowsIfPostHas(['parent'], ({ postId, details }, { user }, parent) => ({

@@ -2,6 +2,7 @@ import type { DomainEvent } from '../../../events/event-types.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { isSilent } from '../../content/posts/details.ts';
 import { live } from '../../model/sql/live-schema.ts';
+import { idTimestampSql } from '../../model/sql/post-time.ts';
 import { clockSkewMsMax, idTimestamp } from '../../model/values/post-id.ts';
 import { postPattern, type PostText } from '../../graph/filters/patterns.ts';
 import { selectHidingPatterns } from '../../graph/filters/queries.ts';
@@ -27,7 +28,7 @@ const approvedAt = `(select least(locks.ended, (select yes.place from ${live}.ac
   from ${live}.locks where locks.user_id = follows.followee and locks.place < follows.place and coalesce(locks.ended > follows.place, true) limit 1)`;
 
 /** As in `postTime`, an id that is much older than its commit belongs to an imported post. */
-export const isImported = `(posts.migrated_id is not null or posts.remote is null and posts.created_at - ('x' || left(replace(posts.id::text, '-', ''), 12))::bit(48)::bigint >= ${clockSkewMsMax})`;
+export const isImported = `(posts.migrated_id is not null or posts.remote is null and posts.created_at - ${idTimestampSql('posts.id')} >= ${clockSkewMsMax})`;
 
 const chosenBy = (recipient: UserSql): string =>
   `${live}.follow_options chosen where chosen.follower = ${recipient} and chosen.option = 'notify'`;

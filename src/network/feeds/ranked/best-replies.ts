@@ -42,7 +42,7 @@ export async function listBestReplies(
     (await rankReplies(services.database, { viewer: viewerId, post: post.id })).map(
       ({ id }) => ({ id, reason: 'POPULAR', reasonUserId: null, isRecommended: false }) as const,
     );
-  const open = await openRanking(context, { kind: 'replies', identity: [post.id], rank }, after);
+  const open = await openRanking(context, { kind: 'replies', identity: [services.logId, post.id], rank }, after);
   // One more than the page shows whether there is another page.
   const edges = await takeShown(open.ranking, { offset: open.offset, count: count + 1 }, async (part) => {
     const nodes = await Promise.all(part.map(async ({ id }) => loaders.shownPost(id)));

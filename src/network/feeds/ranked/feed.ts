@@ -22,15 +22,15 @@ export interface Feed {
 
 /** A post that a source has found. */
 export interface FoundPost extends RankedPost {
+  readonly authorId: UserId;
   /** How many of the users whom the viewer follows have recently liked it. */
   readonly likedByFollows: number;
 }
 
 /** A post that may be ranked. It is never a reply. */
 export interface Candidate extends FoundPost, Tally {
-  readonly authorId: UserId;
   readonly channelId: UserId | null;
-  /** Milliseconds since the epoch. */
+  /** As in `Post.createdAt`, in milliseconds since the epoch. */
   readonly createdAt: number;
   readonly hasMedia: boolean;
   /** Separated by spaces. */

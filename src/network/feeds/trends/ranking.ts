@@ -2,6 +2,7 @@ import { limits } from '../../../config/limits.ts';
 import type { Lifetime } from '../../../platform/cached-value.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/sql/live-schema.ts';
+import { idTimestampSql } from '../../model/sql/post-time.ts';
 import type { PostId } from '../../model/values/post-id.ts';
 import { canPostTrend, isCountedAccount, isRemoved } from './rules.ts';
 import { isTopicKeySql } from '../../../text/tags.ts';
@@ -39,14 +40,12 @@ const candidatesMax = 2 * limits.trendsMax;
 /** A bulk import does not mark its posts as history, but their ids are older than their commits. */
 const importedAfterMs = 10 * 60_000;
 
-const idTime = `('x' || left(replace(id::text, '-', ''), 12))::bit(48)::bigint`;
-
 const sample = `newest as materialized (
     select id, author_id, created_at, unlisted, sensitive, in_reply_to, like_count + repost_count as reactions
     from ${live}.posts where ${isOnAuthorsTimeline} and remote is null order by place desc limit ${limits.trendSamplePostsMax}),
   sample as materialized (
     select *, power(0.5, greatest($1::bigint - created_at, 0)::float8 / ${dayMs}) as weight from newest
-    where created_at >= $2 and not unlisted and created_at - ${idTime} < ${importedAfterMs} and ${isCountedAccount('newest.author_id')})`;
+    where created_at >= $2 and not unlisted and created_at - ${idTimestampSql('id')} < ${importedAfterMs} and ${isCountedAccount('newest.author_id')})`;
 
 const hashtags = `uses as materialized (
     select tag, id, author_id, created_at, weight from sample, lateral (select tag from ${live}.hashtags where post_id = sample.id and not ${isTopicKeySql('tag')} offset 0) tags),

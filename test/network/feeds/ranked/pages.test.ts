@@ -83,12 +83,7 @@ test("a cursor belongs to one viewer and one list, and a forged one does not ope
   await expect(page(viewer, feed, { after: 'nonsense' })).rejects.toThrow('CURSOR_INVALID');
 
   const scopeOf = async (reader: Member) =>
-    JSON.stringify([
-      site.system.services.logId,
-      (await reader.ask('{ viewer { id } }')).viewer.id,
-      'feed',
-      ['top', { tag }, 'WEEK', false],
-    ]);
+    JSON.stringify([(await reader.ask('{ viewer { id } }')).viewer.id, 'feed', ['top', { tag }, 'WEEK', false]]);
   const forged = formatRankCursor(await scopeOf(cyd), { ...parseRankCursor(await scopeOf(viewer), after), offset: 0 });
   await expect(page(cyd, feed, { after: forged })).rejects.toThrow('CURSOR_TOO_OLD');
 });

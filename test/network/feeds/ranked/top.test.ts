@@ -45,7 +45,7 @@ test('a period includes only the posts that were written in it', async () => {
   expect(await texts(ben, topOf(ann, 'period: MONTH'))).toEqual(['0.5', '3', '20']);
 });
 
-test('each account counts once, and authors, bookmarks and followers-only replies count for nothing', async () => {
+test('each account counts once, and authors, bookmarks, and followers-only and hidden replies count for nothing', async () => {
   await postLiked(ann, 'two fans', [ben, cyd]);
   const chatty = await ann.post('one replier');
   for (let count = 0; count < 4; count += 1) await ben.post('again', { inReplyTo: chatty.id });
@@ -54,6 +54,7 @@ test('each account counts once, and authors, bookmarks and followers-only replie
   await ann.post('myself', { inReplyTo: id });
   await ben.act('bookmark', `id: "${id}"`);
   await ben.post('in private', { inReplyTo: id, visibility: 'FOLLOWERS' });
+  expect(await ann.act('hideAnswer', `id: "${(await cyd.post('rude', { inReplyTo: id })).id}"`)).toBe('ok');
   expect(await texts(dee, topOf(ann))).toEqual(['two fans', 'one replier']);
 });
 
@@ -155,7 +156,7 @@ test('one request can rank only ten feeds', async () => {
   await expect(ann.ask(query(11))).rejects.toThrow('at most 10 feeds');
 });
 
-test('finds a popular post behind a thousand newer ones, and behind a thousand whose likes no longer count', async () => {
+test('finds a popular post behind a thousand newer ones, and the posts of other authors behind a flood by one', async () => {
   const { clock, random, commands, namespace } = site.system.services;
   const idOf = ({ handle }: Member) => userIdOf(handle as Handle, namespace);
   const [spammer, accomplice] = [await join(), await join()];
@@ -167,11 +168,19 @@ test('finds a popular post behind a thousand newer ones, and behind a thousand w
   }
   const bestOf = async (feed: string) => (await texts(dee, feed)).filter((text) => text.includes('#flood')).slice(0, 2);
 
+  await cyd.post('unnoticed');
   await postLiked(ann, 'modest #flood', [ben]);
   await postLiked(ann, 'favorite #flood', [ben, cyd, dee]);
   await sendForEach(spammer, (postId) => ({ type: 'CreatePost', postId, text: '#flood' }));
   for (const fan of [spammer, accomplice]) await sendForEach(fan, (postId) => ({ type: 'LikePost', postId, authorId }));
   for (const feed of ['name: "top"', top('tag: "flood"')]) expect(await bestOf(feed)).toEqual(['favorite #flood', '#flood']);
+
+  // Here the likes of the accomplice still count, but one author must not take the place of all others.
+  const newcomer = await join();
+  expect(await newcomer.act('block', `handle: "${spammer.handle}"`)).toBe('ok');
+  for (const feed of ['name: "top"', 'name: "for-you"'])
+    expect(await texts(newcomer, feed)).toEqual(expect.arrayContaining(['favorite #flood', 'modest #flood']));
+  expect(await texts(newcomer, 'name: "for-you"')).toContain('unnoticed');
 
   expect(await decide(site.mod, accomplice, 'SUSPEND')).toBe('ok');
   for (const feed of ['name: "top"', top('tag: "flood"')]) expect(await bestOf(feed)).toEqual(['favorite #flood', 'modest #flood']);

@@ -3,8 +3,9 @@ import { limits } from '../../../../config/limits.ts';
 import type { Context, NetworkServices } from '../../../model/context.ts';
 import type { Candidate, Feed, FoundPost } from '../feed.ts';
 import { pointsOf } from '../popularity/tally.ts';
+import { findDeserving, findVariedNewest, isCrowded } from './crowding.ts';
 import { loadCandidates } from './queries.ts';
-import { siteSource, type FindPopular, type PopularPost, type Source } from './sources.ts';
+import { siteSource, type Source } from './sources.ts';
 
 const dayMs = 86_400_000;
 export const periodMs: Readonly<Record<FeedPeriod, number>> = { DAY: dayMs, WEEK: 7 * dayMs, MONTH: 30 * dayMs };
@@ -49,38 +50,27 @@ async function loadFrom(
   const load = (found: readonly FoundPost[]) =>
     loadCandidates(database, viewer, merge(found), { since: period ? starts[0]! : -Number.MAX_SAFE_INTEGER, readsData });
 
-  const newest = Promise.all(sources.map(async (source) => (onlyPopular ? [] : ((await source.newest?.(count)) ?? []))));
-  async function loadWith(findBest: (popular: FindPopular, since: number) => Promise<FoundPost[]>): Promise<Candidate[]> {
-    const [best, others] = await Promise.all([
-      Promise.all(sources.map(({ popular }) => Promise.all(popular ? starts.map((since) => findBest(popular, since)) : []))),
-      newest,
-    ]);
-    return load(best.flatMap((lists, index) => merge([...lists.flat(), ...others[index]!]).slice(0, count)));
-  }
+  const lists = sources.flatMap((source) => starts.map((since) => ({ source, since })));
+  const [newest, popular] = await Promise.all([
+    Promise.all(sources.map(async (source) => (onlyPopular ? [] : findVariedNewest(source, count)))),
+    Promise.all(lists.map(async ({ source, since }) => (await source.popular?.(since, share)) ?? [])),
+  ]);
+  const fill = (best: readonly FoundPost[][]) =>
+    sources.flatMap((source, at) =>
+      merge([...best.filter((_, index) => lists[index]!.source === source).flat(), ...newest[at]!]).slice(0, count),
+    );
 
-  const lists: PopularPost[][] = [];
-  let candidates = await loadWith(async (popular, since) => {
-    const list = await popular(since, share);
-    lists.push(list);
-    return list;
-  });
-  if (lists.some((list) => list.length === share && isDiluted(list, candidates)))
-    candidates = await loadWith(async (popular, since) => {
-      const deeper = await load(await popular(since, limits.feedSearchDepth * share));
-      return deeper.sort((a, b) => pointsOf(b) - pointsOf(a)).slice(0, share);
-    });
+  let candidates = await load(fill(popular));
+  const crowded = popular.map((list, index) => list.length === share && isCrowded(list, candidates, lists[index]!.source));
+  if (crowded.includes(true)) {
+    const better = lists.map(async ({ source, since }, index) =>
+      crowded[index] ? findDeserving(source.popular!, { since, count: share }, load) : popular[index]!,
+    );
+    candidates = await load(fill(await Promise.all(better)));
+  }
   // On a quiet site, even a single reaction puts a post among the most popular.
   const pointsMin = onlyPopular ? 1 : limits.trendAccountsMin;
   return candidates.map((each) => (each.reason === 'POPULAR' && pointsOf(each) < pointsMin ? { ...each, reason: 'RECENT' } : each));
-}
-
-/**
- * Popular posts are found by their stored counts, so a wave of spam that was liked by its own accounts would push out all others, even after
- * those accounts are suspended. A list is diluted if most of its posts cannot be shown, or got into it by reactions that do not count.
- */
-function isDiluted(list: readonly PopularPost[], candidates: readonly Candidate[]): boolean {
-  const [ids, cutoff] = [new Set(list.map(({ id }) => id)), list.at(-1)!.reactionsMin];
-  return candidates.filter((post) => ids.has(post.id) && pointsOf(post) >= cutoff).length < list.length / 2;
 }
 
 const precedence = ['FOLLOWED', 'REPOSTED', 'LIKED', 'POPULAR', 'RECENT'] satisfies FoundPost['reason'][];

@@ -4,6 +4,7 @@ import { plainArray, type Queryable } from '../../../../projections/postgres/dat
 import { hasMedia } from '../../../content/posts/tables.ts';
 import { selectHiddenRepostersAndChannels } from '../../../graph/follow-options/queries.ts';
 import { live } from '../../../model/sql/live-schema.ts';
+import { writtenAtSql } from '../../../model/sql/post-time.ts';
 import { isChannel } from '../../../model/values/channel.ts';
 import type { PostId } from '../../../model/values/post-id.ts';
 import { allHiddenFrom } from '../../../visibility/accounts-sql.ts';
@@ -18,6 +19,7 @@ import { isShownInFeed, sharesLikes } from '../shown.ts';
 
 export interface PopularRow {
   readonly id: PostId;
+  readonly authorId: UserId;
   /** The fewest stored reactions that a post in its tier has. */
   readonly reactionsMin: number;
 }
@@ -35,7 +37,7 @@ export function findPopular(
 ): Promise<PopularRow[]> {
   return db.query({
     name: 'popular-posts',
-    text: `select post_id as id, reactions_min as "reactionsMin" from (${selectPopular(selectLists('$1::uuid', '$4::text', '$5'), '$2', '$3')}) popular`,
+    text: `select post_id as id, author_id as "authorId", reactions_min as "reactionsMin" from (${selectPopular(selectLists('$1::uuid', '$4::text', '$5'), '$2', '$3')}) popular`,
     values: [viewer, since, count, list, includesChannels],
   });
 }
@@ -43,7 +45,7 @@ export function findPopular(
 export function findPopularInHome(db: Queryable, viewer: UserId, { since, count }: PopularRange): Promise<PopularRow[]> {
   return db.query({
     name: 'popular-posts-in-home',
-    text: `select post_id as id, reactions_min as "reactionsMin" from (${selectPopular(selectHomeLists('$1::uuid'), '$2', '$3')}) popular`,
+    text: `select post_id as id, author_id as "authorId", reactions_min as "reactionsMin" from (${selectPopular(selectHomeLists('$1::uuid'), '$2', '$3')}) popular`,
     values: [viewer, since, count],
   });
 }
@@ -56,19 +58,19 @@ export function findLikedByFollows(
   db: Queryable,
   viewer: UserId,
   { includesChannels, count }: { readonly includesChannels: boolean; readonly count: number },
-): Promise<Pick<FoundPost, 'id' | 'reasonUserId' | 'likedByFollows'>[]> {
+): Promise<Pick<FoundPost, 'id' | 'authorId' | 'reasonUserId' | 'likedByFollows'>[]> {
   return db.query({
     name: 'liked-by-follows',
     text: `with friends as materialized (
         select followee from (select followee from ${live}.follows where follower = $1 and not ${isChannel('followee')}
           order by place desc limit ${limits.feedLikersMax}) followed
         where ${sharesLikes('$1', 'followed.followee')} and followee not in (${selectHiddenRepostersAndChannels('$1')}))
-      select id, "reasonUserId", "likedByFollows" from (
+      select id, author_id as "authorId", "reasonUserId", "likedByFollows" from (
         select post_id as id, (array_agg(followee order by place desc))[1] as "reasonUserId", count(*)::int as "likedByFollows"
         from friends, lateral (select post_id, place from ${live}.likes where user_id = followee
           order by place desc limit least(30, 2 + $2 / (select count(*) + 1 from friends))) latest
-        group by post_id order by max(place) desc limit $2) liked
-      where $3 or exists (select from ${live}.posts where posts.id = liked.id and not ${isInAnyChannel} offset 0)`,
+        group by post_id order by max(place) desc limit $2) liked,
+      lateral (select author_id from ${live}.posts where posts.id = liked.id and ($3 or not ${isInAnyChannel}) offset 0) post`,
     values: [viewer, count, includesChannels],
   });
 }
@@ -85,9 +87,10 @@ export async function loadCandidates(
     name: 'feed-candidates',
     text: `with ${allHiddenFrom('$1::uuid')}
       select number::int, post.* from unnest($2::uuid[], $3::boolean[]) with ordinality as found (id, is_recommended, number), lateral (
-        select author_id as "authorId", channel_id as "channelId", created_at::float8 as "createdAt", coalesce(${hasMedia}, false) as "hasMedia",
+        select channel_id as "channelId", ${writtenAtSql}::float8 as "createdAt", coalesce(${hasMedia}, false) as "hasMedia",
           topics, case when $5 then data end as data, ${tallyColumns}
-        from ${live}.posts where posts.id = found.id and created_at >= $4 and ${isShownInFeed('$1::uuid', 'found.is_recommended')} offset 0) post`,
+        from ${live}.posts where posts.id = found.id and ${isShownInFeed('$1::uuid', 'found.is_recommended')} offset 0) post
+      where "createdAt" >= $4::float8`,
     values: [viewer, plainArray(found.map(({ id }) => id)), plainArray(found.map(({ isRecommended }) => isRecommended)), since, readsData],
   });
   return rows.map((row) => Object.assign(row, found[row.number - 1]!));

@@ -16,6 +16,7 @@ import { findLikedByFollows, findPopular, findPopularInHome, type PopularRow } f
 export interface Source {
   readonly popular?: FindPopular;
   readonly newest?: (count: number) => Promise<FoundPost[]>;
+  readonly hasOneAuthor?: true;
 }
 
 /** Up to `count` of the posts that were written at or after `since`, with the highest stored counts first. */
@@ -91,16 +92,11 @@ async function findUserSource(context: Context, input: string, wantsChannels: bo
   const is = (relation: 'locked' | 'follows') => context.loaders.shownRelation(userId, relation);
   // Strangers can read a private account's posts in an open channel, but no list may collect them by author.
   const includesChannels = wantsChannels && (userId === context.viewerId || !(await is('locked')) || (await is('follows')));
-  return listSource(context, { list: userId, includesChannels, isRecommended: false }, async (range) => {
-    const [page] = await context.services.timelinePages.profiles(
-      context.viewerId,
-      [userId],
-      { replies: false, reposts: false, includesChannels },
-      range,
-      false,
-    );
-    return nodesOf(page!);
-  });
+  const filter = { replies: false, reposts: false, includesChannels };
+  const source = listSource(context, { list: userId, includesChannels, isRecommended: false }, async (range) =>
+    nodesOf((await context.services.timelinePages.profiles(context.viewerId, [userId], filter, range, false))[0]!),
+  );
+  return { ...source, hasOneAuthor: true };
 }
 
 async function findChannelSource(context: Context, input: string): Promise<Source | undefined> {
@@ -131,9 +127,9 @@ const threadsAmong = (rows: readonly PostRow[]): PostRow[] => rows.filter((row) 
 
 const toFound =
   (reason: Reason, isRecommended: boolean) =>
-  ({ id }: Pick<PostRow, 'id'>): FoundPost => ({ id, reason, reasonUserId: null, isRecommended, likedByFollows: 0 });
+  ({ id, author }: PostRow): FoundPost => ({ id, authorId: author.id, reason, reasonUserId: null, isRecommended, likedByFollows: 0 });
 
 const toPopular =
   (reason: Reason, isRecommended: boolean) =>
   (row: PopularRow): PopularPost =>
-    Object.assign(toFound(reason, isRecommended)(row), row);
+    Object.assign(row, { reason, reasonUserId: null, isRecommended, likedByFollows: 0 });

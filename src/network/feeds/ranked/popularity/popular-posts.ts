@@ -5,6 +5,7 @@ import type { AfterBatchHook } from '../../../../projections/tables/create-proje
 import { inSchema } from '../../../../projections/tables/table-sql.ts';
 import { readModelTable } from '../../../model/declarations/table.ts';
 import { live } from '../../../model/sql/live-schema.ts';
+import { writtenAtSql } from '../../../model/sql/post-time.ts';
 import type { PostId } from '../../../model/values/post-id.ts';
 import { listsOfPost } from './lists.ts';
 
@@ -15,9 +16,15 @@ import { listsOfPost } from './lists.ts';
 /** The posts that have at least one like, repost or reply, with one row for each of their lists. */
 export const popularPosts = readModelTable({
   name: 'popular_posts',
-  columns: { post_id: 'uuid not null', list: 'text collate "C" not null', tier: 'int not null', created_at: 'bigint not null' },
+  columns: {
+    post_id: 'uuid not null',
+    list: 'text collate "C" not null',
+    tier: 'int not null',
+    written_at: 'bigint not null',
+    author_id: 'uuid not null',
+  },
   key: ['post_id', 'list'],
-  indexes: { popular_posts_by_list: '(list, tier, created_at) include (post_id)' },
+  indexes: { popular_posts_by_list: '(list, tier, written_at) include (post_id, author_id)' },
   addedBy: {},
   onAccountDeletion: 'in-batches',
 });
@@ -29,7 +36,8 @@ const thresholds = [1, ...Array.from({ length: 20 }, (_, power) => [2 * 2 ** pow
 const tierOfPost = `width_bucket(posts.like_count + posts.repost_count + posts.reply_count, '${plainArray(thresholds)}'::bigint[])`;
 
 const selectRows = (from: string): string =>
-  `select posts.id as post_id, list, ${tierOfPost} as tier, posts.created_at from ${from}, unnest(${listsOfPost}) list where ${tierOfPost} > 0`;
+  `select posts.id as post_id, list, ${tierOfPost} as tier, ${writtenAtSql} as written_at, posts.author_id
+  from ${from}, unnest(${listsOfPost}) list where ${tierOfPost} > 0`;
 
 /** `$1` has the posts whose counts may have changed, and `$2` those whose lists or parents may have changed too. */
 const refreshSql = `with changed as materialized (
@@ -41,7 +49,7 @@ const refreshSql = `with changed as materialized (
   wanted as materialized (${selectRows('changed, lateral (select * from schema.posts where posts.id = changed.id offset 0) posts')}),
   gone as (delete from schema.popular_posts
     where post_id = any(array(table changed)) and (post_id, list) not in (select post_id, list from wanted))
-  insert into schema.popular_posts table wanted on conflict (post_id, list) do update set tier = excluded.tier`;
+  insert into schema.popular_posts table wanted on conflict (post_id, list) do update set tier = excluded.tier, written_at = excluded.written_at`;
 
 const reactionTypes = ['PostLiked', 'PostUnliked', 'PostReposted', 'RepostUndone'] as const;
 const changeTypes = ['PostEdited', 'PostDeleted', 'PostRestored', 'ReplyDetached'] as const;
@@ -71,16 +79,16 @@ export const keepPopularPosts: AfterBatchHook = {
 };
 
 /**
- * Selects (post_id, reactions_min) for up to `count` posts that were written at or after `since`: the highest tier first, and within a tier the newest
+ * Selects (post_id, author_id, reactions_min) for up to `count` posts that were written at or after `since`: the highest tier first, and within a tier the newest
  * first. `lists` selects the names of the lists. A post appears once for each of them that it is in.
  */
 export const selectPopular = (lists: string, since: string, count: string): string => `
   with lists as materialized (
     select name, (select max(tier) from ${live}.popular_posts where list = name collate "C") as top from (${lists}) named (name))
-  select post_id, ('${plainArray(thresholds)}'::int[])[wanted_tier] as reactions_min
+  select post_id, author_id, ('${plainArray(thresholds)}'::int[])[wanted_tier] as reactions_min
   from generate_series((select max(top) from lists), 1, -1) wanted_tier, lateral (
-    select post_id from lists, lateral (
-      select post_id, created_at from ${live}.popular_posts where list = lists.name collate "C" and tier = wanted_tier and created_at >= ${since}
-      order by created_at desc limit ${count}) newest
-    where top >= wanted_tier order by created_at desc limit ${count}) tier
+    select post_id, author_id from lists, lateral (
+      select post_id, author_id, written_at from ${live}.popular_posts where list = lists.name collate "C" and tier = wanted_tier and written_at >= ${since}
+      order by written_at desc limit ${count}) newest
+    where top >= wanted_tier order by written_at desc limit ${count}) tier
   limit ${count}`;

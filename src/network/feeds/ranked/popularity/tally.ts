@@ -75,6 +75,7 @@ const countReactions = (
 
 const countRepliers = `case when posts.reply_count = 0 then 0 else (select count(*) from (
     select distinct replier_id from ${live}.replies where parent_id = posts.id and replier_id is not null
+      and not exists (select from ${live}.hidden_answers mark where mark.post_id = replies.post_id and mark.hides offset 0)
     order by replier_id limit ${limits.rankedRepliersMax}) replier
   where not ${isLimited('replier.replier_id')} and not ${isInactive('replier.replier_id')}) end::int`;
 

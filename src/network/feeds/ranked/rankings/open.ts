@@ -28,7 +28,7 @@ export async function openRanking(
   list: RankedList,
   after: string | null | undefined,
 ): Promise<OpenRanking> {
-  const scope = JSON.stringify([services.logId, viewerId, list.kind, list.identity]);
+  const scope = JSON.stringify([viewerId, list.kind, list.identity]);
   const cursor = typeof after === 'string' ? parseRankCursor(scope, after) : undefined;
   const ranking = cursor ? await services.rankings.load(viewerId, cursor.rankingId) : Ranking.of(await list.rank());
   const rankingId = cursor?.rankingId ?? (await services.rankings.save(viewerId, list.kind, ranking));
