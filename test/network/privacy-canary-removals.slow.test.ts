@@ -129,7 +129,7 @@ test('a subscription that resumes from before the removals delivers only the res
   await Promise.all(streams.map(({ subscription }) => subscription.connected));
   await ada.post('The last moth #moth');
   for (const { field, subscription } of streams)
-    if (/^(home|hashtag)Timeline\(.* text/.test(field) && !field.includes('REMOTE'))
+    if (/^(home|hashtag)Timeline\(.* text/.test(field) && !/REMOTE|onlyMedia/.test(field))
       await eventually(() => JSON.stringify(subscription.entries).includes('The last'), field);
   expect(canariesIn(streams.map(({ subscription }) => JSON.stringify(subscription.entries)))).toEqual(['canaryback', 'canaryinside']);
 });

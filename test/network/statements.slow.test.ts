@@ -103,7 +103,8 @@ test('a like checks the post, and its response needs no statement', async () => 
     const { result } = await send(likeMutation, { input: { id } }, reader);
     expect(result.post).toEqual({ id, likeCount: round + 1, viewerLikes: true });
   });
-  expect(statements).toEqual(['posts', ...transaction('network add likes', 'network add notifications'), ...otherProjections].toSorted());
+  const writes = ['add likes', 'add notifications', 'add uncounted', 'refresh popular posts'].map((name) => `network ${name}`);
+  expect(statements).toEqual(['posts', ...transaction(...writes), ...otherProjections].toSorted());
 });
 
 test('the check of a post reads only that post, although scanning a small table looks cheap to the planner', async () => {
