@@ -13,17 +13,17 @@ const authorShare = 0.1;
 /** The newest posts are read as whole rows, so they are not searched as far back as the popular ones. */
 const newestDepth = 4;
 
-export async function findVariedNewest({ newest, hasOneAuthor }: Source, count: number): Promise<FoundPost[]> {
+export async function findVariedNewest({ newest, hasChosenAuthors }: Source, count: number): Promise<FoundPost[]> {
   const found = (await newest?.(count)) ?? [];
-  if (hasOneAuthor || splitExcess(found, count).excess.length <= count / 4) return found;
+  if (hasChosenAuthors || splitExcess(found, count).excess.length <= count / 4) return found;
   return preferVariety(await newest!(newestDepth * count), count);
 }
 
 /** Whether most of a full list cannot be shown, owes its place to reactions that do not count, or is by a few authors. */
-export function isCrowded(list: readonly PopularPost[], candidates: readonly Candidate[], { hasOneAuthor }: Source): boolean {
+export function isCrowded(list: readonly PopularPost[], candidates: readonly Candidate[], { hasChosenAuthors }: Source): boolean {
   const [ids, cutoff] = [new Set(list.map(({ id }) => id)), list.at(-1)!.reactionsMin];
   const deserving = candidates.filter((post) => ids.has(post.id) && pointsOf(post) >= cutoff);
-  return (hasOneAuthor ? deserving : splitExcess(deserving, list.length).within).length < list.length / 2;
+  return (hasChosenAuthors ? deserving : splitExcess(deserving, list.length).within).length < list.length / 2;
 }
 
 /** The `count` best posts by their real counts, among several times as many. `load` drops the posts that cannot be shown. */

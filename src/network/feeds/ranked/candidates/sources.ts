@@ -16,7 +16,8 @@ import { findLikedByFollows, findPopular, findPopularInHome, type PopularRow } f
 export interface Source {
   readonly popular?: FindPopular;
   readonly newest?: (count: number) => Promise<FoundPost[]>;
-  readonly hasOneAuthor?: true;
+  /** The viewer chose its authors, so one of them may take all of its room. */
+  readonly hasChosenAuthors?: true;
 }
 
 /** Up to `count` of the posts that were written at or after `since`, with the highest stored counts first. */
@@ -55,6 +56,7 @@ export async function findSource(
 function homeSource({ services: { database, timelinePages } }: Context, viewerId: UserId): Source {
   const toFollowed = toFound('FOLLOWED', false);
   return {
+    hasChosenAuthors: true,
     popular: async (since, count) => (await findPopularInHome(database, viewerId, { since, count })).map(toPopular('FOLLOWED', false)),
     newest: async (count) =>
       threadsAmong(nodesOf(await timelinePages.home(viewerId, {}, { take: 'first', count }, false))).flatMap((row) => {
@@ -96,7 +98,7 @@ async function findUserSource(context: Context, input: string, wantsChannels: bo
   const source = listSource(context, { list: userId, includesChannels, isRecommended: false }, async (range) =>
     nodesOf((await context.services.timelinePages.profiles(context.viewerId, [userId], filter, range, false))[0]!),
   );
-  return { ...source, hasOneAuthor: true };
+  return { ...source, hasChosenAuthors: true };
 }
 
 async function findChannelSource(context: Context, input: string): Promise<Source | undefined> {
