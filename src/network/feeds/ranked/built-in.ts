@@ -28,7 +28,7 @@ const shares: Readonly<Record<FeedReason, number>> = { FOLLOWED: 10, LIKED: 5, P
  * Posts compete only with those that have the same reason, and the reasons then take turns. One score for all would let the site's most
  * popular posts bury the viewer's friends on a large site, and disappear behind them on a small one.
  */
-export function scoreForYou(posts: readonly FeedPost[]): (number | null)[] {
+function scoreForYou(posts: readonly FeedPost[]): (number | null)[] {
   const byAppeal = (items: readonly { post: FeedPost; appeal: number }[]) => items.toSorted((a, b) => b.appeal - a.appeal);
   const [nextOfAuthor, nextOfReason] = [createCounter(), createCounter()];
   const others = posts.filter((post) => !post.isOwn).map((post) => ({ post, appeal: appealOf(post) }));

@@ -8,7 +8,7 @@ import { loadCandidates } from './queries.ts';
 import { siteSource, type Source } from './sources.ts';
 
 const dayMs = 86_400_000;
-export const periodMs: Readonly<Record<FeedPeriod, number>> = { DAY: dayMs, WEEK: 7 * dayMs, MONTH: 30 * dayMs };
+const periodMs: Readonly<Record<FeedPeriod, number>> = { DAY: dayMs, WEEK: 7 * dayMs, MONTH: 30 * dayMs };
 
 export interface Selection extends Pick<Feed, 'period' | 'onlyPopular' | 'readsData'> {
   readonly includesChannels: boolean;
