@@ -87,6 +87,16 @@ test('a row undoes neither what staff did, nor what a manager did after its date
   expect(await find('spam', 'id')).toBeNull();
 });
 
+test("a later row takes a manager's removal over, so that the manager cannot restore the post", async () => {
+  const row = post('hidden twice', 'yan', 1, { channel: 'guild' });
+  await send([user('yan'), user('zed'), channel('guild', 'OPEN'), member('zed', 'guild', { role: 'MANAGER' }), row]);
+  const { id } = await find('hidden twice', 'id');
+  await act('zed', 'removePost', `id: "${id}"`);
+  await agreeOn([{ ...row, removed: true, removalReason: 'Legal', updatedAt: soon() }]);
+  await expect(act('zed', 'restorePost', `id: "${id}"`)).rejects.toMatchObject({ code: 'removed-by-staff' });
+  expect((await as('yan', `{ removedPost(id: "${id}") { reason } }`)).removedPost).toEqual({ reason: 'Legal' });
+});
+
 test('a removal ends with its 30 days or a deleted row, and its own row still agrees', async () => {
   const row = post('late', 'eve', 1);
   await send([user('eve'), { ...row, removed: true }, row]);

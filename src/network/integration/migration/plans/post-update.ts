@@ -60,7 +60,8 @@ function checkRestoration({ services }: Batch, row: PostRow, { removal, removalC
 }
 
 function planRemoval(row: PostRow, { postId, channelId, removal, removalChangedAt }: KnownPost): Difference | undefined {
-  if (removal) return undefined;
+  // A later row takes a manager's removal over, or the manager could bring back what the product has hidden.
+  if (removal && !(removal.authority === 'MANAGER' && isNewer(row, removalChangedAt))) return undefined;
   const fields = ['removed'];
   if (!isNewer(row, removalChangedAt)) return { fields, refusal: changedInStarling };
   const { removalReason: reason } = row;
