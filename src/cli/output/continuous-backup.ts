@@ -9,6 +9,7 @@ export function continuousWarnings(backup: UnpackedBackup | undefined): string[]
     lostCommits > 0 &&
       `the result lacks the last ${counted(lostCommits, 'commit')} of the backup, because the file in its folder "commits" that follows commit ${backup.manifest.commits} is missing or damaged. Everything before that file is usable.`,
     missingImages > 0 && `the backup has no sound copy of ${counted(missingImages, 'image')}. Run "starling verify --media" for details.`,
-    predatesErasure && 'the full backup has deleted content that was erased later. Run "starling erase --grace 0" to erase it again.',
+    predatesErasure &&
+      'this full backup has deleted content that was erased later, although "starling status" reports that erasure. Run "starling erase" to erase it again.',
   ].flatMap((warning) => (warning ? `Warning: ${warning}` : []));
 }

@@ -111,6 +111,15 @@ export async function checkReadModels(unpacked: string, manifest: Manifest, log:
   return { usable, skipped };
 }
 
+export async function discardReadModels(
+  unpacked: string,
+  { usable, skipped }: CheckedSnapshots,
+  reason: string,
+): Promise<CheckedSnapshots> {
+  for (const name of usable.keys()) await removeSnapshot(join(unpacked, snapshotFolder), name);
+  return { usable: new Map(), skipped: [...skipped, ...[...usable.keys()].map((name) => ({ name, reason }))] };
+}
+
 /** Gives the snapshots the new id of the restored log. Their rows do not contain the id. */
 export async function assignReadModels(unpacked: string, { usable }: CheckedSnapshots, logId: LogId): Promise<void> {
   for (const [name, header] of usable) {

@@ -26,7 +26,7 @@ export interface ContinuousDetails {
   /** Commits that the server had copied, but that are in or after a missing or damaged file. */
   readonly lostCommits: number;
   readonly missingImages: number;
-  /** True if the full backup has content that was erased later. */
+  /** True if the log has content that was erased later, because an older full backup was named. */
   readonly predatesErasure: boolean;
 }
 

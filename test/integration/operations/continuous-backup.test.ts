@@ -24,7 +24,7 @@ import { startWholeSystem, type WholeSystem } from '../../support/whole-system.t
 import { readDamage } from '../../../src/network/instance/damage/record.ts';
 import { canMount, fill, mountDisk } from '../../support/small-disk.ts';
 import { saveProgress } from '../../../src/network/instance/continuous-backup/table.ts';
-import { renewalMarkerOf } from '../../../src/operations/continuous-backup/write/source.ts';
+import { renewalMarkerOf, stagingFolder } from '../../../src/operations/continuous-backup/write/source.ts';
 
 const { signal } = new AbortController();
 const operation = { signal, report: () => undefined };
@@ -153,10 +153,19 @@ test('erased text and images are not restored, and leave the location within the
   const kept = await postImage();
   await writer.round();
   for (const { postId } of [inFull, inSegment]) expect(await ada.act('deletePost', `id: "${postId}"`)).toBeUndefined();
-  await erase(system.node, { graceMs: 0, operation });
+  expect(JSON.stringify(await erase(system.node, { graceMs: 0, operation }))).not.toContain(stagingFolder);
   await writer.commits.run(signal);
-  expect(await location.unpack()).toMatchObject({ predatesErasure: true });
+  // The disk is lost before the next full backup.
+  const early = await location.unpack();
+  expect(early).toMatchObject({ predatesErasure: false, missingImages: 0, log: await liveLog() });
+  for (const { id } of [inFull, inSegment]) expect(early.images).not.toContain(id);
+  const directory = await tempDir('unpacked');
+  const backup = await chooseBackup(location.folder, { clock: systemClock });
+  expect((await unpackBackup(backup, directory, { withoutReadModels: false, logger })).snapshots.usable.size).toBe(0);
+  for (const entry of await readdir(directory, { recursive: true, withFileTypes: true }))
+    if (entry.isFile()) expect((await readFile(join(entry.parentPath, entry.name))).includes('marmalade'), entry.name).toBe(false);
 
+  await rm(system.node.directory.inside(stagingFolder), { recursive: true });
   await writer.round();
   const restored = await location.unpack();
   expect(restored).toMatchObject({ predatesErasure: false, missingImages: 0, log: await liveLog() });
@@ -165,6 +174,7 @@ test('erased text and images are not restored, and leave the location within the
   location.passDays(6);
   await writer.round();
   const older = await location.unpack((await location.files('backup.json'))[0]!.slice(location.folder.length, -'backup.json'.length));
+  expect(older.predatesErasure).toBe(true);
   expect(JSON.stringify(older.log)).toContain('marmalade two');
   expect(older.images).toContain(inFull.id);
 

@@ -7,6 +7,7 @@ import { eventTypes } from '../../../network/events.ts';
 import { lastCompletion } from '../../../network/instance/erasure/state.ts';
 import { imagesInEvent } from '../../../network/instance/media/images-in-event.ts';
 import { systemRandom } from '../../../platform/random.ts';
+import { discardReadModels } from '../../backup/saved-read-models.ts';
 import { unpackFile, type UnpackedBackup, type UnpackOptions } from '../../backup/unpack-file.ts';
 import { readCommits } from '../../log-copy/read-commits.ts';
 import type { OperationContext } from '../../runtime/context.ts';
@@ -14,6 +15,7 @@ import { OperationFailed } from '../../runtime/operation-failed.ts';
 import { isDamagedBackup, readFullBackup } from '../format/full-backups.ts';
 import { listSegments } from '../format/segments.ts';
 import { appendSegments } from './commits.ts';
+import { eraseAgain } from './erase-again.ts';
 import type { ContinuousBackup } from './location.ts';
 import { downloadMedia } from './media.ts';
 import { downloadState, settleUploads, useNewestState } from './state.ts';
@@ -41,6 +43,16 @@ export async function assembleBackup(backup: ContinuousBackup, folder: string, o
     .then(() => extended.finish())
     .finally(() => extended.close());
 
+  const assembled = await openLmdbLog({ ...file, readOnly: true });
+  const completion = (await lastCompletion.read(assembled).finally(() => assembled.close())).value?.commit ?? 0;
+  const predatesErasure = completion > full.mark.commit;
+  // Naming an older full backup is the way to get back what was erased by mistake.
+  const repeatsErasure = predatesErasure && !backup.isFullBackupNamed;
+  if (repeatsErasure) await eraseAgain(folder, completion, logger, operation);
+  const snapshots = repeatsErasure
+    ? await discardReadModels(folder, unpacked.snapshots, 'it has content that was erased later')
+    : unpacked.snapshots;
+
   const log = await openLmdbLog({ ...file, readOnly: true });
   try {
     const stateTime = (await useNewestState(stateCopies, log, folder)) ?? full.time;
@@ -66,9 +78,9 @@ export async function assembleBackup(backup: ContinuousBackup, folder: string, o
       damagedFullBackups: damaged,
       lostCommits: Math.max(0, backup.end!.commit - log.commitCount),
       missingImages: [...ids].filter((id) => !images.has(id) && isExpected(id)).length,
-      predatesErasure: ((await lastCompletion.read(log)).value?.commit ?? 0) > full.mark.commit,
+      predatesErasure: predatesErasure && !repeatsErasure,
     };
-    return { ...unpacked, manifest, continuous };
+    return { manifest, snapshots, continuous };
   } finally {
     await log.close();
   }

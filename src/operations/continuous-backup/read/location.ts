@@ -11,6 +11,8 @@ import { limits } from '../../../config/limits.ts';
 export interface ContinuousBackup extends SeriesSummary {
   /** The other series of the site. A restored server may have been lost before it had copied their media into its own. */
   readonly relatives: readonly SeriesSummary[];
+  /** True if the address names one of the full backups. */
+  readonly isFullBackupNamed: boolean;
 }
 
 const narrowed = new RegExp(`(?<=^|/)(${seriesPattern})(?:/full/(${timePattern}_${markPattern}))?/?$`);
@@ -39,7 +41,8 @@ export async function readLocation(address: StoreAddress, options: StoreOptions)
   const found = all.flatMap((series) => {
     const fullBackups = series.fullBackups.filter(({ id }) => id === (fullId ?? id));
     const relatives = all.filter((other) => other !== series && other.record?.namespace === series.record?.namespace);
-    return series.name === (seriesName ?? series.name) && fullBackups.length > 0 ? { ...series, fullBackups, relatives } : [];
+    if (series.name !== (seriesName ?? series.name) || fullBackups.length === 0) return [];
+    return { ...series, fullBackups, relatives, isFullBackupNamed: fullId !== undefined };
   });
   if (found.length > 0) return found;
   throw new OperationFailed(

@@ -1,5 +1,4 @@
 import { rm } from 'node:fs/promises';
-import { join } from 'node:path';
 import { limits } from '../../../config/limits.ts';
 import { exists } from '../../../platform/disk/exists.ts';
 import { lastCompletion } from '../../../network/instance/erasure/state.ts';
@@ -9,7 +8,7 @@ import { markAt, snapshotOf, type Snapshot } from '../format/names.ts';
 import { openBackupStore } from '../store/open-store.ts';
 import type { Claim } from './claim.ts';
 import { listUsedMedia } from './media.ts';
-import { renewalMarkerOf, stagingFolder, type ContinuousSource } from './source.ts';
+import { renewalMarkerOf, stagingFile, type ContinuousSource } from './source.ts';
 import { readDamage } from '../../../network/instance/damage/record.ts';
 
 const damagedLog = 'the event log is damaged, so the last sound backup is kept until you have repaired it';
@@ -23,7 +22,7 @@ export async function isRenewalDue({ log, clock, dataDirectory }: ContinuousSour
 
 /** Creates an ordinary backup file in the data directory, and uploads it. A slow destination therefore holds no lock or transaction. */
 export async function addFullBackup(source: ContinuousSource, claim: Claim, signal: AbortSignal): Promise<Snapshot> {
-  const file = join(source.dataDirectory, stagingFolder, 'full.tar.gz');
+  const file = await stagingFile(source.dataDirectory, 'full.tar.gz');
   if ((await readDamage(source.database)).some(({ part }) => part === 'log')) throw new Error(damagedLog);
   await claim.confirm();
   try {

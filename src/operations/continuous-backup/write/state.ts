@@ -1,6 +1,5 @@
 import { createReadStream, createWriteStream } from 'node:fs';
 import { open, rm } from 'node:fs/promises';
-import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { createGzip } from 'node:zlib';
 import { limits } from '../../../config/limits.ts';
@@ -11,7 +10,7 @@ import { saveSessions, savedSessionsName } from '../../backup/saved-sessions.ts'
 import { markAt, snapshotOf } from '../format/names.ts';
 import { listStateCopies, stateName } from '../format/state-copies.ts';
 import type { Claim } from './claim.ts';
-import { stagingFolder, type ContinuousSource } from './source.ts';
+import { stagingFile, type ContinuousSource } from './source.ts';
 
 /** Copies the state tables, if they have changed. */
 export interface StateCopier {
@@ -25,11 +24,9 @@ export interface StateCopier {
 const copiesKept = 2;
 
 export function createStateCopier({ database, log, clock, dataDirectory }: ContinuousSource, claim: Claim): StateCopier {
-  const rowsFile = join(dataDirectory, stagingFolder, savedSessionsName);
-  const packedFile = `${rowsFile}.gz`;
   let last: { readonly time: number; readonly sha256: string } | undefined;
 
-  async function copy(signal: AbortSignal): Promise<number> {
+  async function copy(rowsFile: string, packedFile: string, signal: AbortSignal): Promise<number> {
     if ((await freeBytes(dataDirectory)) < limits.backupFreeBytesMin) throw new Error('the disk of the data directory is nearly full');
     const time = clock.now();
     const rows = await open(rowsFile, 'w', 0o600);
@@ -50,6 +47,10 @@ export function createStateCopier({ database, log, clock, dataDirectory }: Conti
 
   return {
     currentAt: () => last?.time,
-    run: (signal) => copy(signal).finally(() => Promise.all([rowsFile, packedFile].map((file) => rm(file, { force: true })))),
+    async run(signal) {
+      const rowsFile = await stagingFile(dataDirectory, savedSessionsName);
+      const files = [rowsFile, `${rowsFile}.gz`] as const;
+      return copy(...files, signal).finally(() => Promise.all(files.map((file) => rm(file, { force: true }))));
+    },
   };
 }

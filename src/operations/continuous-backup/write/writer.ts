@@ -1,4 +1,4 @@
-import { mkdir, rm } from 'node:fs/promises';
+import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { BackupProgress } from '../../../network/instance/continuous-backup/table.ts';
 import { isOutboundBlocked } from '../../../network/instance/outbound/gate.ts';
@@ -26,7 +26,6 @@ export async function openWriter(source: ContinuousSource, signal: AbortSignal):
   if (await isOutboundBlocked(source.log)) throw new Error('this copy of the site makes no backup until you run "starling outbound allow"');
   const claim = await claimSeries(source, signal);
   await rm(join(source.dataDirectory, stagingFolder), { recursive: true, force: true });
-  await mkdir(join(source.dataDirectory, stagingFolder), { mode: 0o700 });
   const media = createMediaCopier(source, claim);
   const commits = createCommitCopier(source.log, claim, (id) => media.add(id));
   const state = createStateCopier(source, claim);

@@ -4,6 +4,7 @@ import { postgresFolder, type DataDirectory } from '../../../platform/disk/data-
 import { exists } from '../../../platform/disk/exists.ts';
 import { removeOrphans } from '../../../platform/disk/temporary-directory.ts';
 import { findLocalCluster } from '../../cluster/local-cluster.ts';
+import { stagingFolder } from '../../continuous-backup/write/source.ts';
 import { copiedTablesName } from '../../log-copy/copied-tables.ts';
 import { livenessSocketName } from '../../../projections/postgres/embedded/orphan.ts';
 
@@ -23,7 +24,7 @@ export async function removeStrayFiles(directory: DataDirectory): Promise<string
 
   const copies: string[] = [];
   for (const folder of new Set([directory.path, (await findLocalCluster(directory.path))?.directory ?? directory.path])) {
-    copies.push(...(await findEntries(folder, (name) => possibleCopy.test(name))));
+    copies.push(...(await findEntries(folder, (name) => name !== stagingFolder && possibleCopy.test(name))));
     copies.push(...(await findEntries(join(folder, postgresFolder), (name) => !postgresEntries.has(name))));
   }
   if (copies.length === 0) return [];
