@@ -1,12 +1,17 @@
 import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
 import type { DomainEvent } from '../../events/event-types.ts';
-import { streamOwner, userStreamOf, type StreamName } from '../../events/ids.ts';
+import { streamOwner, userStreamOf, type StreamName, type UserId } from '../../events/ids.ts';
 import { undoRuleOf } from '../../network/events.ts';
 import type { CarryOver, OtherStreams, Restriction } from '../../network/model/declarations/undo-rule.ts';
 import type { Repair } from './erased-content.ts';
 import { GroupMembers } from './group-members.ts';
 
 type Rule = CarryOver | Restriction;
+
+interface Undone {
+  readonly rule: Rule;
+  readonly events: DomainEvent[];
+}
 
 /** Events that a recovery appends, because undoing later ones would publish or open something. */
 export interface CarriedOver {
@@ -20,7 +25,7 @@ export type Objection = 'all' | ReadonlySet<StreamName>;
 
 /** Collects the omitted events whose rule can carry something over. */
 export class CarryOvers {
-  readonly #undone = new Map<StreamName, Map<Rule, DomainEvent[]>>();
+  readonly #undone = new Map<StreamName, Map<Rule['carryOver'], Undone>>();
   readonly #groups = new GroupMembers();
   readonly #accounts: ReadonlyMap<StreamName, unknown>;
 
@@ -38,9 +43,9 @@ export class CarryOvers {
     for (const event of events) {
       if (event.type === 'MessageSent') this.#groups.apply(event, owner!, false);
       const rule = undoRuleOf(event, stream);
-      if (rule === 'harmless' || 'warn' in rule || (owner !== undefined && !this.#accounts.has(stream))) continue;
-      const byRule = this.#undone.get(stream) ?? new Map<Rule, DomainEvent[]>();
-      if (!byRule.get(rule)?.push(event)) this.#undone.set(stream, byRule.set(rule, [event]));
+      if (rule === 'harmless' || !('carryOver' in rule) || (owner !== undefined && !this.#accounts.has(stream))) continue;
+      const byRule = this.#undone.get(stream) ?? new Map<Rule['carryOver'], Undone>();
+      if (!byRule.get(rule.carryOver)?.events.push(event)) this.#undone.set(stream, byRule.set(rule.carryOver, { rule, events: [event] }));
     }
   }
 
@@ -57,16 +62,24 @@ export class CarryOvers {
       for await (const commits of log.read(stream)) for (const { commit, events } of commits) if (commit <= lastKept) kept.push(...events);
       for (const repair of repairs.get(stream) ?? []) if (repair !== 'password') kept.push(repair);
       if (endsStream(kept)) continue;
-      const decided = [...byRule]
-        .map(([rule, undone]) => ({ stream, rule, events: rule.carryOver(undone as never, kept as never, others) as DomainEvent[] }))
-        .filter(({ events }) => events.length > 0);
+      const isObjectedTo = (rule: Rule, event: DomainEvent) =>
+        'describe' in rule && (objection === 'all' || objection.has(stream) || objection.has(channelStreamOf(event) ?? stream));
+      const decide = (isObjected: boolean): CarriedOver[] =>
+        [...byRule.values()].flatMap(({ rule, events: all }) => {
+          const undone = all.filter((event) => isObjectedTo(rule, event) === isObjected);
+          const events = undone.length > 0 ? (rule.carryOver(undone as never, kept as never, others) as DomainEvent[]) : [];
+          return events.length > 0 ? { stream, rule, events } : [];
+        });
+      const decided = decide(false);
       const deletion = decided.find(({ events }) => endsStream(events));
-      if (objection === 'all' || objection.has(stream))
-        for (const each of decided) ('describe' in each.rule ? undoneRestrictions : carriedOver).push(each);
-      else carriedOver.push(...(deletion ? [deletion] : decided));
+      carriedOver.push(...(deletion ? [deletion] : decided));
+      undoneRestrictions.push(...decide(true));
     }
     return { carriedOver, undoneRestrictions };
   }
 }
 
 const endsStream = (events: readonly DomainEvent[]): boolean => events.at(-1)?.type === 'AccountDeleted';
+
+const channelStreamOf = (event: DomainEvent): StreamName | undefined =>
+  'channelId' in event && event.channelId ? userStreamOf(event.channelId as UserId) : undefined;

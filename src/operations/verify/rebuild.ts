@@ -37,10 +37,22 @@ export const backgroundSettings = `set local statement_timeout = 0; set local id
 /** One long transaction would block vacuum on the live tables. */
 const nextTransaction = `commit and chain; set local plan_cache_mode = auto; set local default_statistics_target = 10; ${backgroundSettings}`;
 
+/** The columns of the rebuilt tables that cannot hold what a user wrote, as arguments of ANALYZE. */
+const selectColumnsWithoutContent = `select format('pg_temp.%I (%s)', relname, string_agg(quote_ident(attname), ',')) as target
+  from pg_class join pg_attribute on attrelid = pg_class.oid and attnum > 0 join pg_type on pg_type.oid = atttypid
+  where relnamespace = pg_my_temp_schema() and relkind = 'r' and (typcategory in ('N', 'B', 'D') or typname = 'uuid') group by relname`;
+
+interface RebuildContext extends ThrottledOperation {
+  readonly log: EventLog;
+  readonly scratch: Database;
+  /** Keeps samples of the content out of `pg_statistic`, whose files and WAL outlast the temporary tables. */
+  readonly mayHaveErasedContent?: boolean;
+}
+
 /** Runs `work` with empty temporary tables for a projection. */
 export function withRebuildConnection(
   projection: Projection,
-  context: ThrottledOperation & { readonly log: EventLog; readonly scratch: Database },
+  context: RebuildContext,
   work: (rebuilt: RebuildConnection) => Promise<void>,
 ): Promise<void> {
   const schema = projection.schema;
@@ -64,11 +76,7 @@ export function withRebuildConnection(
 }
 
 /** The first call bulk-loads and creates the indexes. Later calls write as the live projection does. */
-function createCatchUp(
-  db: Queryable,
-  projection: Projection,
-  context: ThrottledOperation & { readonly log: EventLog },
-): RebuildConnection['advanceTo'] {
+function createCatchUp(db: Queryable, projection: Projection, context: RebuildContext): RebuildConnection['advanceTo'] {
   const { name, schema, tables, cleanUp } = projection;
   const loader = startLoad(projection, schema);
   const pendingCommits: RecordedCommit[] = [];
@@ -85,8 +93,10 @@ function createCatchUp(
   async function finishLoad(): Promise<void> {
     const indexing = tables.flatMap(({ indexedAfterLoad, indexes, key }) => (indexedAfterLoad ? [...indexes, key] : []));
     // Autovacuum does not see temporary tables.
-    const analyze = `analyze ${tables.map((table) => `schema.${table.name}`).join()}`;
-    for (const sql of [analyze, ...loader.afterLoad(), ...indexing])
+    const targets = context.mayHaveErasedContent
+      ? (await db.query<{ target: string }>({ text: selectColumnsWithoutContent })).map(({ target }) => target)
+      : tables.map((table) => `schema.${table.name}`);
+    for (const sql of [`analyze ${targets.join()}`, ...loader.afterLoad(), ...indexing])
       await db.query({ text: `set local enable_seqscan = on; ${inSchema(sql, schema)}; ${nextTransaction}` });
     isLoaded = true;
   }

@@ -14,6 +14,7 @@ import { redactDeleted } from '../../../src/operations/log-copy/forget.ts';
 import { membersOnlyStream } from '../../../src/network/instance/members-only/events.ts';
 import { membersOnlySetting } from '../../../src/network/instance/members-only/setting.ts';
 import { markRecovered, refuseSharedServices } from '../../../src/operations/recover/isolation.ts';
+import type { Objection } from '../../../src/operations/recover/carry-over.ts';
 import { parseUntil } from '../../../src/operations/recover/point.ts';
 import { rewindRows } from '../../../src/operations/recover/rewind-rows.ts';
 import { surveyLog } from '../../../src/operations/recover/survey.ts';
@@ -134,7 +135,7 @@ test.for([
 
 describe('what is carried over', () => {
   /** Puts `before` ahead of the recovery point, and `after` behind it. */
-  async function survey(before: DomainEvent[], after: DomainEvent[]) {
+  async function survey(before: DomainEvent[], after: DomainEvent[], objection?: Objection) {
     const { log, idOf } = await createLog(10);
     for (const [time, events] of [
       [20, before],
@@ -144,7 +145,7 @@ describe('what is carried over', () => {
         const stream = findSystemStream(event) ?? userStreamOf(idOf(0));
         await log.append(stream, await log.head(stream), { time, events: [event] });
       }
-    return { ...(await surveyLog(log, { commit: Infinity, time: 30 }, operation)), logId: log.id, backupTime: undefined };
+    return { ...(await surveyLog(log, { commit: Infinity, time: 30 }, operation, objection)), logId: log.id, backupTime: undefined };
   }
   const mode = (name: RegistrationMode) => ({ type: 'RegistrationModeChanged', mode: name }) as const;
   const previews = (enabled: boolean) => ({ type: 'LinkPreviewsSet', enabled }) as const;
@@ -169,6 +170,18 @@ describe('what is carried over', () => {
     { type: 'RoleGiven', by: one },
     { type: 'RoleTaken', by: one },
   ] as const;
+
+  const invited = (...userIds: UserId[]) => ({ type: 'InvitationUsed', invitationId: 'a', userIds }) as const;
+  const link = (uses?: number) => ({ type: 'ChannelLinkCreated', code: 'c', expiresAt: 9e12, ...(uses && { uses }) }) as const;
+  const used = (userId: UserId) => ({ type: 'ChannelLinkUsed', code: 'c', userId }) as const;
+  const linkEnded = { type: 'ChannelLinkEnded', code: 'c' } as const;
+
+  const [postId, channelId] = [scheduleId as string as PostId, '5c0e7a52-31d4-8b7e-9f10-6a2c4e8d1b37' as UserId];
+  const created = { type: 'PostCreated', postId, text: 'Spam' } as const;
+  const removal = { type: 'PostRemoved', postId, channelId, authority: 'MANAGER' } as const;
+  const removed = [removal, { type: 'PostDeleted', postId, byOperator: true, restorable: true }] as const;
+  const restored = { ...removal, type: 'PostRestored' } as const;
+  const byStaff = { ...removal, authority: 'STAFF' } as const;
 
   test.for<[string, DomainEvent[], DomainEvent[], DomainEvent[]]>([
     ['making an account private', [], [locked], [locked]],
@@ -195,11 +208,37 @@ describe('what is carried over', () => {
     ['requiring an extension', [], [required], [required]],
     ['ending an invitation', [invitation], [ended], [ended]],
     ['ending a later invitation', [], [invitation, ended], []],
+    ['using up an invitation', [invitation], [invited(one)], [ended]],
+    ['using an invitation that has room', [{ ...(invitation as object), uses: 2 } as never], [invited(one)], []],
+    ['using up a link', [link(2), used(one)], [used(two)], [linkEnded]],
+    ['using a link twice as one person', [link(2)], [used(one), used(one)], []],
+    ['using a link without a limit', [link()], [used(one)], []],
+    ['using up a later link', [], [link(1), used(one)], []],
+    ['removing a post', [created], [...removed], [...removed]],
+    [
+      'removing it by a later account and decision',
+      [created],
+      [{ ...byStaff, by: stranger, decisionId: 'd' }, removed[1]],
+      [byStaff, removed[1]],
+    ],
+    ['removing and restoring it', [created], [...removed, restored], []],
+    ['removing and purging it', [created], [...removed, { type: 'PostPurged', postId }], [...removed]],
+    ['taking a removal over', [created, ...removed], [byStaff], [byStaff]],
+    ['removing it again', [created, ...removed], [restored, ...removed], []],
+    ['removing a later post', [], [created, ...removed], []],
     ['canceling a scheduled post', [scheduled], [canceled], [draft]],
     ['changing one twice', [scheduled], [scheduled, scheduled], [draft]],
     ['canceling a later one', [], [scheduled, canceled], []],
   ])('of %s', async ([, before, after, expected]) => {
     expect((await survey(before, after)).carriedOver.flatMap(({ events }) => events)).toEqual(expected);
+  });
+
+  test('includes no removal in a channel whose restrictions the operator undoes, and does not call a removal a deletion', async () => {
+    const kept = await survey([created], [locked, ...removed]);
+    expect([describePoint(kept).at(-1), ...findWarnings(kept)]).toEqual(['  @u0: 1 private account; 1 removed post']);
+    const found = await survey([created], [locked, ...removed], new Set([userStreamOf(channelId)]));
+    expect(found.carriedOver.flatMap(({ events }) => events)).toEqual([locked]);
+    expect(describePoint(found).slice(-2)).toEqual(['Later restrictions that are undone:', '  @u0: 1 removed post']);
   });
 
   test('is named, and the protections that are undone are counted', async () => {

@@ -3,10 +3,21 @@ import { defineEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
 import type { CarryOver } from '../../model/declarations/undo-rule.ts';
 
-/** A leaked link may be the reason for the recovery. */
-const keepRevoked: CarryOver = {
-  keeps: 'the revocation of links to channels',
-  carryOver: (undone, kept) => undone.filter(({ code }) => kept.some((event) => event['code'] === code)),
+/** A leaked link may be the reason for the recovery. One that was used up would otherwise admit other people than it did. */
+const keepEnded: CarryOver = {
+  keeps: 'the end of links to channels that were revoked or used up',
+  carryOver(undone, kept) {
+    const touched = new Set(undone.map(({ code }) => code));
+    const links = new Map<unknown, { readonly usesMax: number; readonly userIds: Set<unknown>; isRevoked?: true }>();
+    for (const { type, code, uses = Infinity, userId } of [...kept.filter((event) => touched.has(event['code'])), ...undone]) {
+      if (type === 'ChannelLinkCreated') links.set(code, { usesMax: uses as number, userIds: new Set() });
+      const link = links.get(code);
+      if (type === 'ChannelLinkUsed') link?.userIds.add(userId);
+      if (type === 'ChannelLinkEnded' && link) link.isRevoked = true;
+    }
+    const ended = [...links].filter(([, { isRevoked, userIds, usesMax }]) => isRevoked ?? userIds.size >= usesMax);
+    return ended.map(([code]) => ({ type: 'ChannelLinkEnded', code }));
+  },
 };
 
 // These events are in the channel's stream. They are not in the event feed, so `starling commits` shows none of their fields.
@@ -45,13 +56,13 @@ export const channelLinkEvents = {
       admits: field.flag,
     },
     affects: ['subscriptions'],
-    ifUndone: 'harmless',
+    ifUndone: keepEnded,
   }),
   /** The link was revoked, or had expired when another was created. */
   ChannelLinkEnded: defineEvent('ChannelLinkEnded', {
     generation: 7,
     fields: { code: field.nonEmptyText },
     affects: [],
-    ifUndone: keepRevoked,
+    ifUndone: keepEnded,
   }),
 };

@@ -101,7 +101,8 @@ export const postEvents = {
     generation: 8,
     personal: [],
     affects: ['cache', 'timelines'],
-    ifUndone: { warn: 'post deletion' },
+    // The rule of its `PostRemoved` keeps a removal.
+    ifUndone: (event) => (event['restorable'] ? 'harmless' : { warn: 'post deletion' }),
     redaction: { ends: (event) => (event.restorable ? [] : [postKey(event), votesKey(event)]) },
     oldest({ byOperator, restorable }) {
       if (restorable) return { version: 3, generation: 8 };

@@ -4,6 +4,7 @@ import { type EventOf, defineEvent } from '../../../events/event-types.ts';
 import { parseChannelId } from '../../model/values/channel.ts';
 import { parsePostId } from '../../model/values/post-id.ts';
 import { removalAuthorities } from './authority.ts';
+import { keepRemovals } from './undo.ts';
 import { type UserId, userStreamOf } from '../../../events/ids.ts';
 
 // The life of a removed post, in its author's stream:
@@ -39,7 +40,7 @@ export const removedPostEvents = {
       decisionId: field.nonEmptyText.optional(),
     },
     affects: ['subscriptions'],
-    ifUndone: 'harmless',
+    ifUndone: keepRemovals,
     redaction: {
       ends: reasonKey,
       rules: [
@@ -60,7 +61,7 @@ export const removedPostEvents = {
     generation: removalsGeneration,
     fields: removalFields,
     affects: ['cache', 'timelines'],
-    ifUndone: { warn: 'post restoration' },
+    ifUndone: { ...keepRemovals, warn: 'post restoration' },
     redaction: { ends: reasonKey },
   }),
   /** The removed post is now deleted permanently. */

@@ -7,11 +7,12 @@ import { isChannelId } from '../values/channel.ts';
  * - `harmless`: something that was added is missing, and nobody is more exposed than before.
  * - `warn`: a protection is gone, or something that was taken back returns. The command counts these events under that noun.
  * - `CarryOver`: the copy would publish or open something by itself, so the recovery appends events that prevent it.
- * - `Restriction`: someone would regain access, so the recovery appends events that prevent it, unless the operator objects.
+ * - `Restriction`: someone would regain access, so the recovery appends events that prevent it, unless the operator objects. They can
+ *   name the owner of the stream, or the channel in an event's `channelId`.
  */
 export type UndoRule = 'harmless' | { readonly warn: string } | CarryOver | Restriction;
 
-/** The events of a stream that have the same rule object are decided together. */
+/** The events of a stream whose rules have the same `carryOver` are decided together. */
 interface Carrying {
   /** Set if a commit cannot hold the usual number of these events. */
   readonly eventsPerCommit?: number;

@@ -85,7 +85,7 @@ export async function giveUp(sources: Sources, operation: OperationContext): Pro
 function createFilter(deletedStreams: readonly StreamName[]): (addition: Addition) => boolean {
   const [deleted, seen] = [new Set(deletedStreams), new Set<string>()];
   return ({ stream, event }) => {
-    const key = JSON.stringify([stream, event]);
+    const key = JSON.stringify([stream, event.type === 'PostDeleted' ? event.postId : event]);
     if (deleted.has(stream) || seen.has(key)) return false;
     seen.add(key);
     if (event.type === 'AccountDeleted') deleted.add(stream);

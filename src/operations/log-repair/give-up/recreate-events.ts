@@ -33,7 +33,8 @@ type Row = Readonly<Record<string, unknown>>;
 export async function recreateEvents(log: EventLog, { database, network }: ReadModels, operation: OperationContext): Promise<Recreated> {
   const additions: Addition[] = [];
   const covered = new Set(restrictions.map(({ type }) => type));
-  await withRebuildConnection(networkProjection, { ...operation, log, scratch: database }, async (db) => {
+  // The erasures are repeated later, because they may depend on the deletions that are recreated here.
+  await withRebuildConnection(networkProjection, { ...operation, log, scratch: database, mayHaveErasedContent: true }, async (db) => {
     await db.advanceTo(network.last);
     for (const restriction of restrictions) {
       const rows = await select(db, restriction, network.schema);

@@ -49,6 +49,12 @@ export const restrictions: readonly Restriction[] = [
   added('EmailAddressRemoved', 'email_addresses', `${user}, revision`, `address = ''`),
   added('EmailAddressSet', 'email_addresses', `${user}, revision, address, language, trusted_since as "trustedSince"`, `address <> ''`),
   added('InvitationEnded', 'ended_invitations', `'invitation-' || id as stream, id as "invitationId"`),
+  added(
+    'InvitationUsed',
+    'invitation_uses',
+    `'invitation-' || invitation_id as stream, invitation_id as "invitationId", array[user_id] as "userIds"`,
+    'invitation_id in (select id from rebuilt.invitations)',
+  ),
 
   added('UserBlocked', 'blocks', 'blocker as owner, blocked as "blockedId"'),
   added('UserMuted', 'mutes', 'muter as owner, muted as "mutedId"'),
@@ -72,6 +78,11 @@ export const restrictions: readonly Restriction[] = [
       except (select followee, follower from live.follows except select followee, follower from rebuilt.follow_requests)`,
   },
   removed('ChannelLinkEnded', 'channel_links', 'channel_id as owner, code'),
+  added(
+    'ChannelLinkUsed',
+    'channel_link_uses use join rebuilt.channel_links link on link.id = link_id',
+    'link.channel_id as owner, code, user_id as "userId", use.creator_id as "creatorId"',
+  ),
   removed('GroupRejoinForbidden', 'rejoin_permissions', `${user}, conversation as "conversationId"`),
   {
     type: 'MessageSent',
@@ -94,6 +105,18 @@ export const restrictions: readonly Restriction[] = [
     nullable: ['avatar', 'header', 'data'],
   },
   { ...added('ProfileChanged', 'channels', 'id as owner, name, description as bio, picture::jsonb as avatar'), nullable: ['avatar'] },
+  added(
+    'PostRemoved',
+    'post_removals',
+    'author_id as owner, post_id as "postId", authority, channel_id as "channelId", by_id as "by", reason',
+    '(post_id in (select id from rebuilt.hidden_posts) or post_id in (select id from rebuilt.posts))',
+  ),
+  {
+    // The next entry finds these posts too, but only a post's first deletion is appended.
+    type: 'PostDeleted',
+    sql: `select author_id as owner, post_id as "postId", true as "byOperator", true as restorable
+      from live.post_removals where post_id in (select id from rebuilt.posts)`,
+  },
   removed('PostDeleted', 'posts', 'author_id as owner, id as "postId"'),
   // The post itself is lost. Its deletion tells other servers, and lets an erasure reach its edits.
   added('PostDeleted', 'posts', 'author_id as owner, id as "postId"', 'id not in (select id from rebuilt.hidden_posts)'),
@@ -103,12 +126,6 @@ export const restrictions: readonly Restriction[] = [
     'hidden_post_ids',
     'author_id as owner, id as "postId"',
     'not exists (select from live.posts where id = hidden_post_ids.id)',
-  ),
-  added(
-    'PostRemoved',
-    'post_removals',
-    'author_id as owner, post_id as "postId", authority, channel_id as "channelId"',
-    'post_id in (select id from rebuilt.hidden_posts)',
   ),
   {
     type: 'PostEdited',

@@ -12,6 +12,8 @@ import { silentLogger } from '../../../../src/platform/logger.ts';
 import { systemRandom } from '../../../../src/platform/random.ts';
 import { formatPosition } from '../../../../src/events/position.ts';
 import { findReadModels } from '../../../../src/operations/log-repair/read-models.ts';
+import { recreateEvents } from '../../../../src/operations/log-repair/give-up/recreate-events.ts';
+import type { Database, Queryable } from '../../../../src/projections/postgres/database.ts';
 import { scratchFolder } from '../../../../src/operations/log-repair/replace-file.ts';
 import { findBackups } from '../../../../src/operations/backup/find-backups.ts';
 import { runCommand } from '../../../support/command-line.ts';
@@ -146,7 +148,7 @@ test('a post is not taken from a backup if an unknown commit may have deleted it
 
 test('gives up commits only on request, and the site then works and keeps its block', async () => {
   const { data, file } = await copySite();
-  const recreated = ['UserBlocked', 'AnswerRuleChanged', 'WordMuted'] as const;
+  const recreated = ['UserBlocked', 'AnswerRuleChanged', 'WordMuted', 'PostRemoved', 'ChannelLinkUsed'] as const;
   await leaveGap(file, ...recreated.map(numberOf), numberOf('ChannelCreated'));
   await zero(file, 'Nothing to see');
   const damaged = await readFile(file);
@@ -156,6 +158,9 @@ test('gives up commits only on request, and the site then works and keeps its bl
   vi.stubEnv('STARLING_BACKUP_TO', await tempDir('empty'));
   expect(await run('log', 'repair', '--data', data, '--give-up').finally(() => vi.unstubAllEnvs())).toMatchObject({ exitCode: 0 });
   for (const type of recreated) expect((await readWholeLog(data)).events(type)).toEqual(site.history.events(type));
+  const removalsIn = (history: Site['history']) => history.events('PostDeleted').filter(({ restorable }) => restorable);
+  expect(removalsIn(await readWholeLog(data))).toEqual([removalsIn(site.history)[0]]);
+  expect((await readWholeLog(data)).events('PostDeleted')).toHaveLength(site.history.events('PostDeleted').length);
   expect(await readdir(join(data, 'log'))).toContain('full-backup-needed');
 
   await mkdir(join(data, 'log', scratchFolder));
@@ -185,6 +190,29 @@ test('recovers to a point before a zeroed page, with the restrictions that are r
   expect(await run('recover', data, to, '--until', 'end')).toMatchObject({ exitCode: 1, output: expect.stringContaining('log repair') });
   expect(await run('recover', data, to, '--until', until)).toMatchObject(warned);
   expect((await readWholeLog(to)).events('AccountLocked')).toContainEqual({ type: 'AccountLocked', stream });
+});
+
+test('the tables with which a repair compares leave no samples of text in PostgreSQL, because it may have been erased', async () => {
+  const log = await logOf(site.history.commits);
+  const { database, reach } = await postgres.project(log);
+  await reach((await log.tail())!.position);
+  const readModels = (await findReadModels(database))!;
+  const sampled = new Set<string>();
+  const watched: Database = {
+    ...database,
+    transaction: (options, work) =>
+      database.transaction(options, (db) => {
+        const query: Queryable['query'] = async (statement) => {
+          const text = `select tablename || '.' || attname as name from pg_stats where schemaname = pg_my_temp_schema()::regnamespace::text`;
+          if (statement.text === 'discard temp') for (const { name } of await db.query<{ name: string }>({ text })) sampled.add(name);
+          return db.query(statement);
+        };
+        return work({ ...db, query });
+      }),
+  };
+  await recreateEvents(log, { ...readModels, database: watched }, operation);
+  expect(sampled).toContain('posts.place');
+  for (const name of ['posts.text', 'users.name']) expect(sampled).not.toContain(name);
 });
 
 describe('whichever commit is given up, nobody can read or do more, and the log is sound', () => {

@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { expect } from 'vitest';
+import type { PostId } from '../../../../src/network/model/values/post-id.ts';
 import { directWrites } from '../../../support/direct-writes.ts';
 import { createFreshData } from '../../../support/fresh-data.ts';
 import { signUp } from '../../../support/user-client.ts';
@@ -11,7 +12,7 @@ import { operation } from '../../redaction/erase.ts';
 export async function createSite(folder: string) {
   const [data, backup] = [await createFreshData(join(folder, 'data')), join(folder, 'backup.tar.gz')];
   const system = await startWholeSystem({ data });
-  const { send, idOf, post } = directWrites(system.node);
+  const { send, sendTo, idOf, post } = directWrites(system.node);
   const [ann, bob, cat, dan, eve] = await signUp(system.urls[0], 'ann', 'bob', 'cat', 'dan', 'eve');
   async function act(user: typeof ann, mutation: string, input = ''): Promise<void> {
     await system.caughtUp();
@@ -39,6 +40,10 @@ export async function createSite(folder: string) {
   await act(ann, 'joinChannel', `id: "${channel}"`);
   for (const role of ['MEMBER', 'NONE']) await act(bob, 'setChannelRole', `id: "${channel}", user: "${idOf('ann')}", role: ${role}`);
   await post('bob', { text: 'For the channel', channel });
+  const [code, spam] = ['link', await cat.post('Spam')];
+  await sendTo(channel, { type: 'CreateChannelLink', by: idOf('bob'), code, now: Date.now(), expiresAt: 9e12, uses: 1 });
+  await sendTo(channel, { type: 'UseChannelLink', userId: idOf('dan'), code });
+  await send('cat', { type: 'RemovePost', postId: spam.id as PostId, authority: 'SERVER', reason: 'Advertising', byOperator: true });
 
   const sent = await ann.ask('mutation { sendMessage(input: { to: ["bob", "cat"], text: "Hello" }) { message { conversation { id } } } }');
   await act(cat, 'leaveGroup', `id: "${sent.sendMessage.message.conversation.id}"`);

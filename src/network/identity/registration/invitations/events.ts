@@ -27,10 +27,16 @@ const invitationChannelsGeneration = 7;
 
 const invitationKey = () => 'invitation';
 
-/** A leaked invitation is often the reason for a recovery. */
+/** A leaked invitation is often the reason for a recovery. One that was used up would otherwise admit other people than it did. */
 const keepEnded: CarryOver = {
-  keeps: 'the end of invitations',
-  carryOver: (undone, kept) => (kept.length > 0 && kept.at(-1)!.type !== 'InvitationEnded' ? undone.slice(-1) : []),
+  keeps: 'the end of invitations that were revoked or used up',
+  carryOver(undone, kept) {
+    const [created] = kept;
+    if (created === undefined || kept.at(-1)!.type === 'InvitationEnded') return [];
+    const userIds = new Set([...kept, ...undone].flatMap((event) => event['userIds'] ?? []));
+    const hasEnded = undone.at(-1)!.type === 'InvitationEnded' || userIds.size >= (created['uses'] as number);
+    return hasEnded ? [{ type: 'InvitationEnded', invitationId: created['invitationId'] }] : [];
+  },
 };
 
 export const invitationEvents = {
@@ -94,7 +100,7 @@ export const invitationEvents = {
     generation: 5,
     fields: { invitationId: field.nonEmptyText, userIds: field.userId.list().personal() },
     affects: [],
-    ifUndone: 'harmless',
+    ifUndone: keepEnded,
     redaction: {
       rules: [
         {
