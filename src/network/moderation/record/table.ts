@@ -91,8 +91,9 @@ function ofStaffLock(kind: string, { authority, by, threadId }: ValuesOf<typeof 
   return authority === 'STAFF' && by ? toRow(kind, context, { user_id: by, by_id: by, post_id: threadId }) : [];
 }
 
-function toDeletionRow({ postId, byOperator }: Pick<PostDeleted, 'postId' | 'byOperator'>, context: EventContext) {
-  return byOperator ? fromCommandLine('DECISION', context, { measures: 'DELETE', post_id: postId }) : [];
+/** A removal never comes from the command line, even if a repair or a recovery has written its two events in separate commits. */
+function toDeletionRow({ postId, byOperator, restorable }: Omit<PostDeleted, 'type'>, context: EventContext) {
+  return byOperator && !restorable ? fromCommandLine('DECISION', context, { measures: 'DELETE', post_id: postId }) : [];
 }
 
 /** An event from the command line is the first of its commit. A later one is the effect of a decision, which has its own entry. */
