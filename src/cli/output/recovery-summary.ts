@@ -76,6 +76,8 @@ export function findWarnings(recovery: RecoveryPreview & Partial<RecoveredSystem
     ...describeUnreadable(recovery),
     undone && `these later changes are undone: ${undone}. Repeat them, or tell their users, before you open the site.`,
     reopened.length > 0 && `these accounts are active again: ${reopened.join(', ')}.`,
+    recovery.removedByStaff.length > 0 &&
+      `these posts stay removed, but the staff's decisions about them are undone, so their authors cannot appeal. For 30 days, staff can review and restore them on the website: ${recovery.removedByStaff.join(', ')}.`,
     emptied.length > 0 &&
       `other servers know these later accounts, so they remain, but empty and without a password: ${emptied.join(', ')}. Give each owner a link from "starling user link".`,
     omitted.hasMigration &&

@@ -1,7 +1,7 @@
 import { streamOwner, userStreamOf, type StreamName } from '../../events/ids.ts';
 import { isChannelId } from '../../network/model/values/channel.ts';
 import type { AnyEvent, RestrictionLabel } from '../../network/model/declarations/undo-rule.ts';
-import type { CarriedOver } from '../../operations/recover/carry-over.ts';
+import { imposerOf, type CarriedOver } from '../../operations/recover/carry-over.ts';
 import type { Survey } from '../../operations/recover/survey.ts';
 import { sanitizeLine } from '../../text/control-characters.ts';
 import { counted } from '../../text/counted.ts';
@@ -13,8 +13,13 @@ export function describeRestrictions(title: string, carried: readonly CarriedOve
   const byStream = new Map<StreamName, RestrictionLabel[]>();
   for (const { stream, rule, events } of carried) {
     if (!('describe' in rule)) continue;
-    const labels = events.flatMap((event) => rule.describe(event as AnyEvent, isChannelId(streamOwner(stream)!)) ?? []);
-    byStream.set(stream, [...(byStream.get(stream) ?? []), ...labels]);
+    for (const event of events) {
+      const [label, imposer] = [rule.describe(event as AnyEvent, isChannelId(streamOwner(stream)!)), imposerOf(rule, event)];
+      if (label === undefined) continue;
+      const labels = byStream.get(imposer ?? stream) ?? [];
+      labels.push(imposer ? { ...label, userId: streamOwner(stream)! } : label);
+      byStream.set(imposer ?? stream, labels);
+    }
   }
 
   const lines = [...byStream].map(([stream, labels]) => {
@@ -23,7 +28,7 @@ export function describeRestrictions(title: string, carried: readonly CarriedOve
       const matching = labels.filter((label) => label.noun === noun);
       if (!isChannelId(owner)) return counted(matching.length, noun);
       const handles = matching.flatMap(({ userId }) => (userId ? `@${accounts.get(userStreamOf(userId)) ?? 'deleted'}` : []));
-      return handles.length > 0 ? `${noun} of ${handles.join(', ')}` : noun;
+      return handles.length > 0 ? `${noun} of ${[...new Set(handles)].join(', ')}` : noun;
     });
     const name = isChannelId(owner) ? `Channel "${sanitizeLine(channelNames.get(stream) ?? '')}" (${owner})` : `@${accounts.get(stream)}`;
     return `  ${name}: ${parts.join('; ')}`;

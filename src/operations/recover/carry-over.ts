@@ -1,8 +1,8 @@
 import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
 import type { DomainEvent } from '../../events/event-types.ts';
-import { streamOwner, userStreamOf, type StreamName, type UserId } from '../../events/ids.ts';
+import { streamOwner, userStreamOf, type StreamName } from '../../events/ids.ts';
 import { undoRuleOf } from '../../network/events.ts';
-import type { CarryOver, OtherStreams, Restriction } from '../../network/model/declarations/undo-rule.ts';
+import type { AnyEvent, CarryOver, OtherStreams, Restriction } from '../../network/model/declarations/undo-rule.ts';
 import type { Repair } from './erased-content.ts';
 import { GroupMembers } from './group-members.ts';
 
@@ -63,7 +63,7 @@ export class CarryOvers {
       for (const repair of repairs.get(stream) ?? []) if (repair !== 'password') kept.push(repair);
       if (endsStream(kept)) continue;
       const isObjectedTo = (rule: Rule, event: DomainEvent) =>
-        'describe' in rule && (objection === 'all' || objection.has(stream) || objection.has(channelStreamOf(event) ?? stream));
+        'describe' in rule && (objection === 'all' || objection.has(stream) || objection.has(imposerOf(rule, event) ?? stream));
       const decide = (isObjected: boolean): CarriedOver[] =>
         [...byRule.values()].flatMap(({ rule, events: all }) => {
           const undone = all.filter((event) => isObjectedTo(rule, event) === isObjected);
@@ -81,5 +81,7 @@ export class CarryOvers {
 
 const endsStream = (events: readonly DomainEvent[]): boolean => events.at(-1)?.type === 'AccountDeleted';
 
-const channelStreamOf = (event: DomainEvent): StreamName | undefined =>
-  'channelId' in event && event.channelId ? userStreamOf(event.channelId as UserId) : undefined;
+export function imposerOf(rule: Restriction, event: DomainEvent): StreamName | undefined {
+  const channelId = rule.imposedBy?.(event as AnyEvent);
+  return channelId && userStreamOf(channelId);
+}

@@ -18,6 +18,7 @@ import { ErasedContent, type Repair } from './erased-content.ts';
 import { trackImports, type ImportRun } from './imports.ts';
 import { LostAccounts, type LostAccount } from './lost-accounts.ts';
 import { exceeds, type Bounds } from './point.ts';
+import { locateStaffRemovals } from './staff-removals.ts';
 import { CarryOvers, type CarriedOver, type Objection } from './carry-over.ts';
 import { isChannelId } from '../../network/model/values/channel.ts';
 import { isMigrated } from '../../network/integration/migration/command-ids.ts';
@@ -37,6 +38,8 @@ export interface Survey {
   readonly carriedOver: readonly CarriedOver[];
   /** What would have been carried over if the operator had not objected. */
   readonly undoneRestrictions: readonly CarriedOver[];
+  /** The URL paths of the posts whose removal by staff is carried over. */
+  readonly removedByStaff: readonly string[];
   readonly endedAccess: EndedAccess;
   /** The omitted accounts whose handles must stay taken. */
   readonly reserved: readonly LostAccount[];
@@ -173,6 +176,7 @@ export async function surveyLog(
     images,
     repairs,
     ...decided,
+    removedByStaff: await locateStaffRemovals(log, decided.carriedOver, accounts),
     endedAccess,
     reserved: lostAccounts.knownElsewhere(),
     redactionDigest: digest.result(),

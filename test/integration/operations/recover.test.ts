@@ -233,12 +233,19 @@ describe('what is carried over', () => {
     expect((await survey(before, after)).carriedOver.flatMap(({ events }) => events)).toEqual(expected);
   });
 
-  test('includes no removal in a channel whose restrictions the operator undoes, and does not call a removal a deletion', async () => {
-    const kept = await survey([created], [locked, ...removed]);
-    expect([describePoint(kept).at(-1), ...findWarnings(kept)]).toEqual(['  @u0: 1 private account; 1 removed post']);
+  test("lists a manager's removal under its channel, and undoes it if the operator names that", async () => {
+    const line = `  Channel "" (${channelId}): removal of posts of @u0`;
+    const kept = await survey([created], [...removed]);
+    expect([describePoint(kept).at(-1), ...findWarnings(kept)]).toEqual([line]);
     const found = await survey([created], [locked, ...removed], new Set([userStreamOf(channelId)]));
     expect(found.carriedOver.flatMap(({ events }) => events)).toEqual([locked]);
-    expect(describePoint(found).slice(-2)).toEqual(['Later restrictions that are undone:', '  @u0: 1 removed post']);
+    expect(describePoint(found).slice(-2)).toEqual(['Later restrictions that are undone:', line]);
+  });
+
+  test('names a post that staff removed, and keeps it removed even then', async () => {
+    const found = await survey([created], [byStaff, removed[1]], new Set([userStreamOf(channelId)]));
+    expect(describePoint(found).at(-1)).toBe('  @u0: 1 removed post');
+    expect(findWarnings(found)).toEqual([expect.stringMatching(/cannot appeal.*: \/@u0\/\d+\.$/)]);
   });
 
   test('is named, and the protections that are undone are counted', async () => {

@@ -7,7 +7,9 @@ import { rankOf, type RemovalAuthority } from './authority.ts';
  * restored.
  */
 export const keepRemovals: Restriction = {
-  describe: ({ type }) => (type === 'PostRemoved' ? { noun: 'removed post' } : undefined),
+  describe: ({ type, authority }) =>
+    type === 'PostRemoved' ? { noun: authority === 'MANAGER' ? 'removal of posts' : 'removed post' } : undefined,
+  imposedBy: ({ authority, channelId }) => (authority === 'MANAGER' ? (channelId as UserId) : undefined),
   carryOver(undone, kept, { hasAccount }) {
     const posts = listPosts(kept);
     const latest = new Map(undone.map((event) => [event['postId'], event]));

@@ -7,8 +7,7 @@ import { isChannelId } from '../values/channel.ts';
  * - `harmless`: something that was added is missing, and nobody is more exposed than before.
  * - `warn`: a protection is gone, or something that was taken back returns. The command counts these events under that noun.
  * - `CarryOver`: the copy would publish or open something by itself, so the recovery appends events that prevent it.
- * - `Restriction`: someone would regain access, so the recovery appends events that prevent it, unless the operator objects. They can
- *   name the owner of the stream, or the channel in an event's `channelId`.
+ * - `Restriction`: someone would regain access, so the recovery appends events that prevent it, unless the operator objects.
  */
 export type UndoRule = 'harmless' | { readonly warn: string } | CarryOver | Restriction;
 
@@ -28,10 +27,12 @@ export interface CarryOver extends Carrying {
 export interface Restriction extends Carrying {
   /** Returns undefined for an appended event that only accompanies another. */
   describe(event: AnyEvent, isChannel: boolean): RestrictionLabel | undefined;
+  /** The channel that imposed it on the owner of the stream, if any. It is listed there, and the operator can object to either. */
+  imposedBy?(event: AnyEvent): UserId | undefined;
 }
 
 export interface RestrictionLabel {
-  /** It must take a plural "s". */
+  /** For a user's own restriction, it must take a plural "s". */
   readonly noun: string;
   /** The user who is shut out. */
   readonly userId?: UserId;

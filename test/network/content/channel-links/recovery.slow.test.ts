@@ -10,7 +10,7 @@ import { startWholeSystem } from '../../../support/whole-system.ts';
 import { useClubSite } from '../channels/club-site.ts';
 import { createLink, useLink } from './links.ts';
 
-const { site, openClub } = useClubSite();
+const { site, openClub, decide } = useClubSite();
 
 test('a recovery keeps a link ended and a post removed, and does not resume adding members', async () => {
   const [club, news] = [await openClub('INVITATION'), await openClub('OPEN')];
@@ -18,10 +18,13 @@ test('a recovery keeps a link ended and a post removed, and does not resume addi
   await news.act(site.mod, 'setDefaultChannel', 'isDefault: true');
   expect(await news.act(site.mod, 'addExistingMembers')).toBe('ok');
   const [usedUp, spam] = [await createLink(club.manager, club.id, 'uses: 1'), await club.post(club.ann, 'Spam')];
+  const insult = await club.ben.post('An insult');
   const point = formatPosition((await site.system.services.logTail())!);
   await club.act(club.manager, 'revokeChannelLink', `code: "${revoked.code}"`);
   expect(await useLink(club.outsider, usedUp.code)).toBe('ok');
   expect(await club.manager.act('removePost', `id: "${spam.id}"`)).toBe('ok');
+  expect(await club.ann.act('report', `postId: "${insult.id}" reason: "Rude"`)).toBe('ok');
+  expect(await decide(site.mod, club.ben, 'DELETE', `postId: "${insult.id}"`)).toBe('ok');
 
   const folder = await tempDir('links');
   const [file, copy] = [join(folder, 'backup'), join(folder, 'copy')];
@@ -29,6 +32,7 @@ test('a recovery keeps a link ended and a post removed, and does not resume addi
   const lines = vi.spyOn(console, 'log').mockImplementation(() => undefined);
   expect(await runCommand(['recover', file, copy, '--until', point])).toBe(0);
   expect(lines.mock.calls.join('\n')).toContain('the end of links to channels');
+  const [path] = /\/@\w+\/\d+/.exec(lines.mock.calls.join('\n'))!;
   lines.mockRestore();
 
   const system = await startWholeSystem({ data: copy });
@@ -47,5 +51,6 @@ test('a recovery keeps a link ended and a post removed, and does not resume addi
   expect(await club.page(manager!)).toEqual(['Spam']);
   expect(await runCommand(['verify', '--data', copy])).toBe(0);
   const moderator = userClient(url, 'mod', site.mod.token);
+  expect(await moderator.ask(`{ removedPost(url: "${path}") { text } }`)).toEqual({ removedPost: { text: 'An insult' } });
   expect(await news.read(moderator, 'isDefault enrollment { total }')).toEqual({ isDefault: true, enrollment: null });
 });
