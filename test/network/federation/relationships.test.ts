@@ -1,4 +1,11 @@
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import { userStreamOf } from '../../../src/events/ids.ts';
+import { packEventPosition } from '../../../src/events/position.ts';
+import { restateFollows } from '../../../src/network/federation/activities/agreement/restated-follows.ts';
+import { followChange, relationPublisher } from '../../../src/network/federation/delivery/ledger/publisher.ts';
+import { contextFor } from '../../../src/network/federation/server/services.ts';
+import type { Logged } from '../../../src/network/federation/delivery/outbox/publisher.ts';
+import { directWrites } from '../../support/direct-writes.ts';
 import { arrivesAtHome, readPost, relatedHandles } from '../../support/federation/reads.ts';
 import { startScriptedPeer, type Json, type ScriptedPeer } from '../../support/federation/scripted-peer.ts';
 import { startFederatedSystem, type FederatedSystem } from '../../support/federation/system.ts';
@@ -262,4 +269,34 @@ test('an account that is kept local ends its follows, disappears, and sends only
   await lou.act('deletePost', `id: "${own.id}"`);
   await system.settled();
   expect([peer.requests.length, peer.received.at(-1)!['type']]).toEqual([1, 'Delete']);
+});
+
+test('a Reject ends the current follow, in whatever order the gateways have rebuilt a lost ledger', async () => {
+  const [bob, { services }] = [meet(ada), system];
+  const earlier = await bob.undergo('follow');
+  await bob.undergo('unfollow');
+  const current = await bob.undergo('follow');
+  await bob.deliverAll(bob.activity('Accept', current));
+  await system.settled();
+  const { idOf } = directWrites(system.node);
+  const [user, followeeId] = [idOf('ada'), idOf(bob.handle)];
+  const follows: Logged[] = [];
+  for await (const batch of system.node.log.read(userStreamOf(user)))
+    for (const { commit, time, events } of batch)
+      if (events[0].type === 'UserFollowed' && events[0].followeeId === followeeId)
+        follows.push({ event: events[0], user, time, place: packEventPosition(commit, 0) });
+  await services.database.query({ text: 'delete from starling.federation_ledger where target = $1', values: [followeeId] });
+
+  // One gateway sends the earlier follow again and restates the current one, and a slower one repeats the start of the rebuild.
+  const again = { ...follows[0]!, services, context: contextFor(services, user), actor: uriOf(ada), host: '', isRetraction: false };
+  expect(await relationPublisher.write(followChange(user, followeeId, true).job, { ...again, id: earlier['id'] })).toBeUndefined();
+  const before = (await bob.received()).length;
+  await restateFollows(services, followeeId);
+  expect((await bob.received()).slice(before).map(({ id }) => id)).toEqual([current['id']]);
+  for (const logged of [...follows, follows[0]!]) await relationPublisher.remember!(logged, services);
+
+  await bob.deliverAll(bob.activity('Reject', earlier));
+  expect(await bob.isIn('following')).toBe(true);
+  await bob.deliverAll(bob.activity('Reject', current));
+  expect(await bob.isIn('following')).toBe(false);
 });

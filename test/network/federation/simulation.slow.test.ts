@@ -16,6 +16,7 @@ import {
   checkAgreement,
   findDisagreements,
   follows,
+  followIds,
   blocks,
   profiles,
   edits,
@@ -94,7 +95,7 @@ test.for(Object.entries(interruptions))(
     await goThrough(name, fault);
     // A site ignores the Accept of an account that it has suspended, and then only a repeated Follow brings another.
     if ((await findDisagreements(world, [follows])).length > 0) await repeatFollows(world);
-    await checkAgreement(world, [follows, blocks, profiles, edits, deletions]);
+    await checkAgreement(world, [follows, followIds, blocks, profiles, edits, deletions]);
   },
 );
 

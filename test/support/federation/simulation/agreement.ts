@@ -1,4 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
+import { isRetracted } from '../../../../src/network/federation/delivery/ledger/queries.ts';
+import { live } from '../../../../src/network/model/sql/live-schema.ts';
 import { runRechecks } from '../rechecks.ts';
 import type { SimulatedSite } from './site.ts';
 import type { World } from './world.ts';
@@ -28,6 +30,23 @@ const readOriginals = async (world: World) =>
   (await Promise.all(world.sites.map(async (site) => (await site.readPosts()).filter(({ author }) => site.users.includes(author))))).flat();
 
 export const follows = comparePairs('following', (site) => site.readFollows());
+
+/** A Reject names the latest Follow that its sender has. The follower's site ignores it if it takes that one for an earlier follow. */
+export const followIds: Comparison = async (world, site) => {
+  const latest = await site.query<{ follower: string; actorUri: string; uri: string }>(
+    `select distinct on (follower, followee) remote.handle as follower, actors.uri as "actorUri", ledger.uri
+    from ${live}.follows join ${live}.users remote on remote.id = follower join ${live}.users member on member.id = followee
+      join ${live}.remote_actors actors on actors.user_id = follower
+      join starling.federation_ledger ledger on (ledger.user_id, kind, target) = (follower, 'Follow', member.handle) and undone_by is null
+    order by follower, followee, received_at desc`,
+  );
+  const found: string[] = [];
+  for (const { follower, ...follow } of latest)
+    if (await isRetracted(world.siteOf(follower).system.services.database, follow))
+      found.push(`${site.host} could not remove ${follower}, whose site has replaced ${follow.uri}`);
+  return found;
+};
+
 export const blocks = comparePairs('blocking', async (site, { lostBlockers }) =>
   (await site.readBlocks()).filter(({ blocker }) => !lostBlockers.has(blocker)),
 );

@@ -6,12 +6,13 @@ import type { Context } from '../../../model/context.ts';
 import { live } from '../../../model/sql/live-schema.ts';
 import { findActorById } from '../../stores/actors/queries.ts';
 import { findObjectUri } from '../../stores/objects/queries.ts';
-import { expireAll, findActivityUri, isRetracted, replaceActivity } from './queries.ts';
+import { expireAll, findActivityUri, isRetracted, recordRetraction, replaceActivity } from './queries.ts';
 import { contextFor, type FederatingServices } from '../../server/services.ts';
 import { uriOfUser } from '../../server/local-users.ts';
 import { activityUri } from '../../protocol/local-uris.ts';
-import { activityKey, type Outgoing, type Publisher } from '../outbox/publisher.ts';
+import { activityKey, type Logged, type Outgoing, type Publisher } from '../outbox/publisher.ts';
 import type { DomainEvent } from '../../../../events/event-types.ts';
+import { hasLaterFollow } from './current-follow.ts';
 import { expectEcho } from './echoes.ts';
 
 interface RelationJob {
@@ -64,7 +65,7 @@ export const relationPublisher: Publisher<RelationJob> = {
         return undefined;
     }
   },
-  async write({ type, target, isOn, ifSent }, { services, context, actor, id, time }) {
+  async write({ type, target, isOn, ifSent }, { services, context, actor, id, place, time }) {
     const { database } = services;
     const subject = { userId: viewerOf(context), kind: type, target };
     const object = type === 'Like' ? await findObjectUri(services, target) : (await findActorById(database, target as UserId))?.uri;
@@ -83,6 +84,7 @@ export const relationPublisher: Publisher<RelationJob> = {
     if (isPrivateBlock || !isWanted) return undefined;
     // It was collected again, and a later Follow has taken its place.
     if (type === 'Follow' && (await isRetracted(database, { actorUri: actor, uri: id }))) return undefined;
+    if (type === 'Follow' && (await hasLaterFollow(database, subject.userId, target as UserId, place))) return undefined;
     await replaceActivity(database, { actorUri: actor, uri: id }, subject);
     // A server may refuse everything that is addressed to someone who blocks the sender.
     const isMutual = type === 'Block' && (await context.loaders.relations.load(target as UserId)).blockedBy;
@@ -95,10 +97,18 @@ export const relationPublisher: Publisher<RelationJob> = {
     const sender = await contextFor(services, null).loaders.users.load(user);
     if (sender === null || sender.remote) return;
     const actorUri = uriOfUser(services.federation.origin, sender);
-    const uri = activityUri(actorUri, activityKey({ sender: user, publisher: 'relation', job: JSON.stringify(job), place, time }));
-    await replaceActivity(services.database, { actorUri, uri }, { userId: user, kind: job.type, target: job.target });
+    const uri = deriveUri(actorUri, user, job, { place, time });
+    // Several gateways rebuild the ledger at once, so the order of these calls says nothing.
+    if (job.type === 'Follow' && (await hasLaterFollow(services.database, user, recipient, place)))
+      await recordRetraction(services.database, { actorUri, uri }, 'later follow');
+    else await replaceActivity(services.database, { actorUri, uri }, { userId: user, kind: job.type, target: job.target });
   },
 };
+
+/** The id of the activity that was sent for an event. */
+export function deriveUri(actorUri: string, sender: UserId, job: RelationJob, event: Pick<Logged, 'place' | 'time'>): string {
+  return activityUri(actorUri, activityKey({ sender, publisher: relationPublisher.name, job: JSON.stringify(job), ...event }));
+}
 
 /** Likes are left out, because there are many and their Undo matters little. */
 function startedRelation(event: DomainEvent): [recipient: UserId, job: RelationJob] | undefined {

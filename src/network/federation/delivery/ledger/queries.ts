@@ -47,11 +47,16 @@ export async function recordActivity(db: Queryable, activity: ActivityRef, subje
   return !row!.is_applied;
 }
 
-/** Records a local user's activity, which takes the place of any earlier one about its subject. */
+/** Records a local user's activity, which takes the place of any other about its subject, even of one that had replaced it. */
 export async function replaceActivity(db: Queryable, activity: ActivityRef, subject: Subject): Promise<void> {
   const earlier = await findActivityUri(db, subject);
   if (earlier !== undefined && earlier !== activity.uri) await retractAll(db, subject, activity.uri);
-  await recordActivity(db, activity, subject);
+  await db.query({
+    name: 'replace-activity',
+    text: `insert into ${ledger} as old (user_id, kind, target, actor, activity, uri, expires_at) values ($1, $2, $3, $4, $5, $6, ${activityExpiry})
+      on conflict (actor, activity) do update set uri = $6, undone_by = null, expires_at = excluded.expires_at where old.undone_by is not null`,
+    values: [...valuesOf(subject), ...keyOf(activity), activity.uri],
+  });
 }
 
 export async function markApplied(db: Queryable, activity: ActivityRef): Promise<void> {
