@@ -5,7 +5,7 @@ import { logFileName } from '../../events/lmdb/log.ts';
 import { findBackups, nameOfBackup, type Backup } from '../backup/find-backups.ts';
 import { unpack } from '../backup/unpack.ts';
 import { unpackBackup } from '../backup/unpack-backup.ts';
-import type { RecoveryContext } from '../recover/source.ts';
+import type { RecoveryContext } from '../recover/context.ts';
 import { OperationFailed } from '../runtime/operation-failed.ts';
 import { openDamagedLog, type DamagedLog } from './damaged-log.ts';
 import { createFolder, requireSpaceForCopy } from './replace-file.ts';

@@ -12,7 +12,7 @@ import { openDatabase } from '../../projections/postgres/pg-database.ts';
 import type { Projection } from '../../projections/projection.ts';
 import { statisticsProjection } from '../../projections/statistics/projection.ts';
 import { readDatabaseLogId } from '../log-copy/table-snapshot.ts';
-import type { RecoveryContext } from '../recover/source.ts';
+import type { RecoveryContext } from '../recover/context.ts';
 import { OperationFailed } from '../runtime/operation-failed.ts';
 
 /** The read models applied most commits before they were damaged, so they know things that the log has lost. */

@@ -9,7 +9,7 @@ import { createPrivateFile } from '../../platform/disk/private-file.ts';
 import { syncPath } from '../../platform/disk/sync-path.ts';
 import { assertDatabaseMatchesLog } from '../../projections/runner/checkpoints.ts';
 import { parseSystemAddress } from '../log-copy/system-location.ts';
-import type { RecoveryContext } from '../recover/source.ts';
+import type { RecoveryContext } from '../recover/context.ts';
 import { OperationFailed } from '../runtime/operation-failed.ts';
 import { openDamagedLog } from './damaged-log.ts';
 import { openBackups } from './open-backups.ts';

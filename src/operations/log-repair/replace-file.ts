@@ -13,7 +13,7 @@ import { freeBytes } from '../../platform/disk/disk-space.ts';
 import { syncPath } from '../../platform/disk/sync-path.ts';
 import { megabytes } from '../../text/megabytes.ts';
 import { readCommits } from '../log-copy/read-commits.ts';
-import type { RecoveryContext } from '../recover/source.ts';
+import type { RecoveryContext } from '../recover/context.ts';
 import { OperationFailed } from '../runtime/operation-failed.ts';
 import { asLog, type Commits } from './commits.ts';
 

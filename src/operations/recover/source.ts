@@ -1,27 +1,14 @@
 import { stat } from 'node:fs/promises';
-import type { Config } from '../../config/config.ts';
 import type { EventLog } from '../../events/event-log.ts';
-import type { ShutdownStack } from '../../node/shutdown-stack.ts';
 import { findLockHolder } from '../../platform/disk/directory-lock.ts';
 import { openTemporaryDirectory } from '../../platform/disk/temporary-directory.ts';
 import { restoreBackup } from '../backup/restore.ts';
 import { findLocalCluster } from '../cluster/local-cluster.ts';
-import type { OperationContext } from '../runtime/context.ts';
 import { locateCluster, startClusterServers } from '../log-copy/cluster-servers.ts';
-import type { LogPorts } from '../log-copy/log-address.ts';
 import { givenSettings, requireSystem, type SystemAddress, type SystemLocation } from '../log-copy/system-location.ts';
 import type { Backup } from '../backup/find-backups.ts';
-import type { UnpackedBackup } from '../backup/unpack-backup.ts';
+import type { RecoveryContext } from './context.ts';
 import { openSourceLog, type SourceDamage } from './damaged-source.ts';
-
-export interface RecoveryContext {
-  readonly config: Config;
-  readonly ports: LogPorts;
-  readonly operation: OperationContext;
-  readonly stack: ShutdownStack;
-  /** Called if the source is a backup, so that its faults can be reported. */
-  readonly onUnpacked?: (backup: UnpackedBackup) => void;
-}
 
 export type SourceAddress = SystemAddress | { readonly engine: 'backup'; readonly backup: Backup };
 

@@ -8,7 +8,7 @@ import { outboundStream } from '../../network/instance/outbound/events.ts';
 import { OperationFailed } from '../runtime/operation-failed.ts';
 import { readCommits } from '../log-copy/read-commits.ts';
 import { reserveHandle } from './lost-accounts.ts';
-import type { RecoveryContext } from './source.ts';
+import type { RecoveryContext } from './context.ts';
 import { createRedactionDigest, type Survey } from './survey.ts';
 
 type Context = Pick<RecoveryContext, 'ports' | 'operation'>;
