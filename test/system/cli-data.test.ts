@@ -254,7 +254,7 @@ describe('replay', () => {
     expect(await replay()).toMatchObject({
       exitCode: 0,
       output: expect.stringMatching(
-        /events\/s\n(?:(?:network|search|statistics): the rows are equal, swapped\n {2}[\d,]+ rows in \d+ tables\n){3}/,
+        /events\/s\n(?:(?:network|search|statistics): the rows are equal, swapped\n {2}[\d,]+ rows? in \d+ tables\n){3}/,
       ),
     });
 
