@@ -109,7 +109,7 @@ describe.skipIf(chromium === undefined)('real apps (skipped without Chromium)', 
 
     await untilSubscribed(url, 'homeTimelineChanges', 1);
     await toot('post', 'At dusk', '--media', fileAt('../pictures/location.jpg'), '--description', 'A flock');
-    await web.waitForFunction(`document.querySelector('img[alt="A flock"]')?.naturalWidth > 0`);
+    await expect.poll(() => web.evaluate(`document.querySelector('img[alt="A flock"]')?.naturalWidth > 0`)).toBe(true);
     const id = await web.locator('article').getAttribute('id');
     await web.evaluate(`masto.v1.statuses.create({ status: 'And at dawn', inReplyToId: '${id}' })`);
     await web.evaluate(`masto.v1.statuses.$select('${id}').favourite()`);

@@ -209,7 +209,8 @@ describe.skipIf(chromium === undefined)('login methods, configured as in docs/ru
     for (const isNew of [true, false]) {
       await window.goto(`${app}/social`, { waitUntil: 'commit' });
       if (isNew) await submit(window, 'Who at Acme', 'kim');
-      const token = String(await (await window.waitForFunction('sessionStorage.token')).jsonValue());
+      const stored = await window.waitForFunction(() => Reflect.get(globalThis, 'sessionStorage').token);
+      const token = String(await stored.jsonValue());
       expect(await gql(starling.url, '{ viewer { handle name } }', {}, token)).toEqual({
         viewer: { handle: 'kim_acme', name: 'Kim Acme' },
       });

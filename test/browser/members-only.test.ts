@@ -36,7 +36,7 @@ describe.skipIf((await findBrowser()) === undefined)('a members-only site (skipp
     await member.getByText('Reload the page to see images').waitFor();
     await Promise.all([member.waitForEvent('load'), member.follow(postUrl)]);
     await member.locator('.gallery-cover').click();
-    await member.waitForFunction(imageLoaded);
+    await expect.poll(() => member.evaluate(imageLoaded)).toBe(true);
   });
 
   test('a link to a post leads through the login page to the post', async () => {
