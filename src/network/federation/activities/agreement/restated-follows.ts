@@ -21,8 +21,7 @@ export async function restateFollows(services: FederatingServices, followee: Use
 export const restatedFollowPublisher: Publisher<UserId> = {
   name: 'restated follow',
   collect: () => undefined,
-  async write(followeeId, { services, context, actor }) {
-    const { database } = services;
+  async write(followeeId, { services: { database }, context, actor }) {
     const subject = { userId: viewerOf(context), kind: 'Follow', target: followeeId };
     const follow = await findCurrentFollow(database, subject.userId, followeeId);
     const followee = await findActorById(database, followeeId);
