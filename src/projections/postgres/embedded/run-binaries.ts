@@ -1,5 +1,5 @@
 import { spawn, type ChildProcess } from 'node:child_process';
-import { memoryScale } from '../../../platform/machine-memory.ts';
+import { availableMemory, memoryScale } from '../../../platform/machine-memory.ts';
 
 export interface PostgresBinaries {
   readonly major: number;
@@ -15,8 +15,14 @@ const postgresOutputCharsMax = 4_096;
 // The server must not inherit the locale, time zone or PG* variables, so that it produces the same data on every machine.
 export const neutralEnvironment = { LC_ALL: 'C', TZ: 'UTC', PATH: '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin' };
 
-/** By default, glibc keeps the memory that a connection has used to plan its largest statement. Returning it costs some CPU time. */
-const frugalMalloc = { MALLOC_MMAP_THRESHOLD_: String(128 * 1024) };
+/** Below this, an erasure needs the memory that the connections would keep. */
+const scarceBytes = 700 * 1024 ** 2;
+
+/**
+ * By default, glibc keeps the memory that a connection has used for its largest statement. Blocks above the threshold are returned at
+ * once, which costs CPU time. Most of a statement's blocks have 8 KiB, and add up to about 14 MB per connection.
+ */
+const frugalMalloc = () => ({ MALLOC_MMAP_THRESHOLD_: String((availableMemory() < scarceBytes ? 8 : 128) * 1024) });
 
 /**
  * Spawns a binary in its own process group, so that Ctrl-C reaches only Starling, which controls the shutdown order.
@@ -34,7 +40,7 @@ export function spawnUnprivileged(
   const all = root ? ['--user', '--map-user=1000', '--map-group=1000', '--', binary, ...args] : args;
   const env = {
     ...neutralEnvironment,
-    ...(memoryScale() < 1 && frugalMalloc),
+    ...(memoryScale() < 1 && frugalMalloc()),
     ...(libraryPath !== undefined && { LD_LIBRARY_PATH: libraryPath }),
   };
   return spawn(command, all, { env, stdio: ['ignore', 'ignore', 'pipe', ...inherited], detached: true, cwd: '/' });
