@@ -10,36 +10,7 @@ import { releasedFormats } from '../released/formats/released.ts';
 // The numbers of a release are closed: see "Stored formats" in docs/contributing/architecture.md.
 
 /** For each field that a released command has gained since the last release, such as `CreatePost.details.color`, a command that uses only it. */
-const newFields: Readonly<Record<string, Command>> = {
-  'CreatePost.alternateId': { type: 'CreatePost', alternateId: 'a' } as Command,
-  'ImportPost.alternateId': { type: 'ImportPost', alternateId: 'a' } as Command,
-  'CorrectPost.editedAt': { type: 'CorrectPost', editedAt: 0 } as Command,
-  'CorrectPost.restores': { type: 'CorrectPost', restores: true } as Command,
-  'MigrateProfile.profile.bot': { type: 'MigrateProfile', profile: { bot: false } } as Command,
-  'RegisterUser.profile.bot': { type: 'RegisterUser', profile: { bot: true } } as Command,
-  'RegisterUser.linkCode': { type: 'RegisterUser', linkCode: 'a' } as Command,
-  'CreateChannelLink.uses': { type: 'CreateChannelLink', uses: 1 } as Command,
-  'AdmitByLink.formerRole': { type: 'AdmitByLink', formerRole: 'NONE' } as unknown as Command,
-  'AdmitToChannel.formerRole': { type: 'AdmitToChannel', formerRole: 'NONE' } as unknown as Command,
-  'SetChannelRole.formerRole': { type: 'SetChannelRole', formerRole: 'NONE' } as unknown as Command,
-  'SetChannelRole.ineligible': { type: 'SetChannelRole', ineligible: [] } as unknown as Command,
-  'SetChannelRole.ineligible[]': { type: 'SetChannelRole', ineligible: [] } as unknown as Command,
-  'LeaveChannel.ineligible': { type: 'LeaveChannel', ineligible: [] } as unknown as Command,
-  'LeaveChannel.ineligible[]': { type: 'LeaveChannel', ineligible: [] } as unknown as Command,
-  'DeleteChannel.ineligible': { type: 'DeleteChannel', ineligible: [] } as unknown as Command,
-  'DeleteChannel.ineligible[]': { type: 'DeleteChannel', ineligible: [] } as unknown as Command,
-  'UpdateChannel.changed': { type: 'UpdateChannel', changed: [] } as unknown as Command,
-  'UpdateChannel.notifyDefault': { type: 'UpdateChannel', notifyDefault: 'ON' } as unknown as Command,
-  'CreateChannel.notifyDefault': { type: 'CreateChannel', notifyDefault: 'ON' } as unknown as Command,
-  'UpdateChannel.changed[]': { type: 'UpdateChannel', changed: [] } as unknown as Command,
-  'PinChannelPost.logged': { type: 'PinChannelPost', logged: true } as unknown as Command,
-  'DecideChannel.measures[]': { type: 'DecideChannel', measures: ['TRANSFER_OWNERSHIP'] } as unknown as Command,
-  'Decide.removal.channelId': { type: 'Decide', removal: {} } as Command,
-  'AnswerAppeal.restores.postId': { type: 'AnswerAppeal', restores: {} } as Command,
-  'AnswerAppeal.restores.channelId': { type: 'AnswerAppeal', restores: {} } as Command,
-  'LikePost.channelId': { type: 'LikePost', channelId: 'a' } as Command,
-  'CreateRecord.channelId': { type: 'CreateRecord', channelId: 'a' } as Command,
-};
+const newFields: Readonly<Record<string, Command>> = {};
 
 test('no event, command or table was added or changed under a released number', { timeout: 120_000 }, async () => {
   const fieldFormats = Object.entries(newFields).map(([field, command]) => [field, requiredFormat([{ command }], decider)]);
