@@ -19,7 +19,7 @@ const tables = inWriteOrder(features.flatMap((feature) => feature.tables ?? []))
 export const networkProjection = createProjection({
   name: 'network',
   schema: live,
-  formerSchemas: ['network', 'network2', 'network3', 'network4', 'network5', 'network6', 'network7'],
+  formerSchemas: ['network', 'network2', 'network3', 'network4', 'network5', 'network6', 'network7', 'network8'],
   version: tablesVersion,
   // This is more than all other projections together, so it gets a node to itself.
   weight: 6,
