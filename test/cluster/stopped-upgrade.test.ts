@@ -17,10 +17,10 @@ import { tempDir } from '../support/temp-dir.ts';
 import { chooseSettings, readSettings } from '../support/user-settings.ts';
 import { eventually } from '../support/wait-for.ts';
 
-// Follows "Upgrade an older cluster" in docs/running/older-releases.md with real releases. Version 0.4.0 is the newest that is refused, and
+// Follows "Upgrade an older cluster" in docs/running/older-releases.md with real releases. Version 0.5.0 is the newest that is refused, and
 // 0.2.0 is the last that kept settings only in the database.
 
-const versions = ['0.2.0', '0.3.0', '0.4.0'] as const;
+const versions = ['0.2.0', '0.3.0', '0.4.0', '0.5.0'] as const;
 const patient = { timeout: 90_000, interval: 250 };
 const partners = ['pam', 'pat', 'pia'];
 

@@ -106,6 +106,12 @@ export const eraseV7: Correction = ({ steps }) => {
   }
 };
 
+/** The event feed showed deleted posts. */
+export const eraseV8: Correction = ({ steps }) => {
+  for (const event of find(steps, 'the events of the feed').answer as FeedEvent[])
+    if (/forget-(?!purged-by-operator)/.test(JSON.stringify(event.data))) Object.assign(event, { redacted: true, data: {} });
+};
+
 function find(steps: readonly Step[], name: string): Step {
   return steps.find((step) => step.name === name)!;
 }

@@ -17,6 +17,8 @@ export interface Step {
   readonly variables?: object;
   /** It changes data, so it runs after all reads. */
   readonly once?: true;
+  /** It reads what the steps with `once` have changed. */
+  readonly afterwards?: true;
   needs?: readonly Need[];
   // oxlint-disable-next-line typescript/no-explicit-any -- each request has its own shape of response
   answer?: any;

@@ -12,6 +12,7 @@ export const releases = {
   '0.3.0': 'c198b013a6fe3d2198c5ec3610a8fd6b3d390498',
   '0.4.0': '7dd5cc96b83ec56a429c73cb4e1b1f19cb1ddf36',
   '0.5.0': '6b6c46cc080c62a7524075e861ed0617ead701bd',
+  '0.6.0': '181f6259b21e82e7e3d74a1196bed29fde42da15',
 };
 export type Release = keyof typeof releases;
 

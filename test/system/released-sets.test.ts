@@ -1,4 +1,6 @@
 import { execFile } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { readdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, onTestFinished, test } from 'vitest';
@@ -17,11 +19,13 @@ import { loseDatabase, readSettings } from '../support/user-settings.ts';
 // Opens the data of each release and repeats the requests that were recorded with it. See test/released/README.md.
 // A set's identity provider has a fixed port, so all tests of a set must be in this file, where they run one after another.
 
-const archives = releasedSets.flatMap((set): [file: string, set: ReleasedSet, available: Need[]][] => [
+const possibleArchives = releasedSets.flatMap((set): [file: string, set: ReleasedSet, available: Need[]][] => [
   [`data-${set.name}.txz`, set, ['provider', 'place', 'database', 'session']],
   [`data-${set.name}.tgz`, set, ['provider', 'place']],
   [`backup-${set.name}.tar.gz`, set, ['provider', 'database', 'session']],
+  [`continuous-${set.name}.tgz`, set, ['provider', 'database', 'session']],
 ]);
+const archives = possibleArchives.filter(([file]) => !file.startsWith('continuous') || existsSync(releasedPath(file)));
 
 test.for(archives)('%s gives the responses of its release', async ([file, set, available]) => {
   const { url, provider, starling, dataDirectory, clock, recording } = await startOn(file, set);
@@ -32,7 +36,7 @@ test.for(archives)('%s gives the responses of its release', async ([file, set, a
   const actual = async (step: Step) => normalize(await repeatStep(step, { ...recording, url, provider, tokens }));
 
   async function expectReads(): Promise<void> {
-    const reads = recording.steps.filter((step) => isPossible(step) && !step.once);
+    const reads = recording.steps.filter((step) => isPossible(step) && !step.once && !step.afterwards);
     expect(reads.length).toBeGreaterThan(35);
     // Counts settle shortly after the read models are built, as the rows of deleted accounts are removed.
     for (const step of reads) await expect.poll(() => actual(step), { message: step.name }).toMatchObject(expected(step));
@@ -52,6 +56,9 @@ test.for(archives)('%s gives the responses of its release', async ([file, set, a
   }
   for (const step of recording.steps.filter((each) => isPossible(each) && each.once))
     expect(await actual(step), step.name).toMatchObject(expected(step));
+  // A revert runs in the background.
+  for (const step of recording.steps.filter((each) => isPossible(each) && each.afterwards))
+    await expect.poll(() => actual(step), { message: step.name, timeout: 30_000 }).toMatchObject(expected(step));
   await verify();
 });
 
@@ -106,7 +113,8 @@ async function startOn(file: string, set: ReleasedSet) {
     return output;
   }
   if (file.startsWith('backup')) await starling('restore', releasedPath(file));
-  else await promisify(execFile)('tar', ['--extract', '--no-same-owner', '--file', releasedPath(file)], { cwd: dirname(dataDirectory) });
+  else if (file.startsWith('continuous')) await starling('restore', await unpack(file, await tempDir('location')));
+  else await unpack(file, dirname(dataDirectory));
 
   const env = {
     ...clock,
@@ -123,6 +131,12 @@ async function startOn(file: string, set: ReleasedSet) {
   }
   const first = await start();
   return { url: first.url, node: first, start, provider, smtp, starling, dataDirectory, clock, recording };
+}
+
+/** Returns the path of the archive's only folder. */
+async function unpack(file: string, into: string): Promise<string> {
+  await promisify(execFile)('tar', ['--extract', '--no-same-owner', '--file', releasedPath(file)], { cwd: into });
+  return join(into, (await readdir(into))[0]!);
 }
 
 async function logInAll(url: string, recording: Recording): Promise<Record<string, string>> {

@@ -4,4 +4,4 @@
  *
  * Raise these numbers when work on a new release starts, and delete the checks that become unnecessary.
  */
-export const oldestSupported = { release: '0.5.0', events: 7, messages: 9 } as const;
+export const oldestSupported = { release: '0.6.0', events: 8, messages: 10 } as const;
