@@ -90,16 +90,15 @@ test('the commands in the manual recover a running system to just before an impo
   const before = await positionOf('data');
   const point = /--until (\S+)/.exec(await run(dryRun))![1]!;
   const output = await run([...recover.slice(0, -1), point]);
-  expect(output).toMatch(/undone: 1 account deletion,.* 1 password change, 1 post deletion, 1 profile change, 1 suspension\./);
   expect(output).toContain('Kept from after the point: the end of invitations');
-  expect(output).toContain('  @ada: 1 block\n');
-  expect(output).toContain('active again: @cyd (deleted), @dan (suspended).');
+  expect(output).toContain('  @ada: 1 block; 1 post deletion; 1 filter deletion; 1 profile change\n');
+  expect(output).toContain('  @ben: 1 password change\n  @cyd: 1 account deletion\n  @dan: 1 suspension\n');
 
   const copy = await start('data-recovered');
-  expect(await publicTexts(copy.url)).toEqual(['by cyd', 'deleted later', 'kept']);
+  expect(await publicTexts(copy.url)).toEqual(['kept']);
   const files = await readdir(at('data-recovered/media'), { recursive: true });
   expect(files.filter((name) => name.endsWith('.original'))).toEqual([expect.stringContaining(history.image)]);
-  expect(await logIn(copy.url, 'ben', password)).toBeUndefined();
+  expect(await logIn(copy.url, 'ben', 'a later password')).toBeUndefined();
   await signUp(copy.url, 'eve');
   for (const user of history.endedSessions) await expect(copy.as(user).post('intruder'), user.handle).rejects.toThrow(/UNAUTHENTICATED/);
   await copy.as(history.ada).post('still logged in');
@@ -111,17 +110,16 @@ test('the commands in the manual recover a running system to just before an impo
   expect(await publicTexts(source.url)).toContain('later');
 });
 
-test('erased content stays deleted, and an erased password lets nobody in', slow, async () => {
+test('erased content stays deleted even if deletions are undone, and an erased password lets nobody in', slow, async () => {
   await run(['move', at('data'), at('erased')]);
   const copyLog = ['log', 'copy', at('erased'), at('outdated'), '--log-only'];
   await run(copyLog);
   await start('erased');
   await run(['erase', '--grace', '0', '--data', at('erased')]);
   expect(await run(copyLog, 1)).toContain('has erased content that the target still contains');
-  const output = await run(['recover', at('erased'), at('repaired'), '--until', history.position]);
+  const output = await run(['recover', at('erased'), at('repaired'), '--until', history.position, '--undo-restrictions', 'all']);
   expect(output).toMatch(/stays deleted or is reset: 2 account settings, 1 post, 1 account, 1 invitation\./);
   expect(output).toContain('was erased: @ben.');
-  expect(output).toMatch(/undone: (?!.*deletion).*1 suspension/);
 
   const copy = await start('repaired');
   expect(await publicTexts(copy.url)).toEqual(['kept']);

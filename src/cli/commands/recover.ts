@@ -30,7 +30,8 @@ export const spec: CommandSpec = {
     until: { placeholder: 'POINT', description: `the last moment to include: ${untilForms}` },
     'undo-restrictions': {
       placeholder: 'WHOSE',
-      description: 'also undo the later restrictions of these comma-separated @usernames and channel ids, or of "all"',
+      description:
+        'also undo later deletions, edits and restrictions: "all", or a comma-separated list of @USERNAME, CHANNEL_ID, by:@MODERATOR and by:import',
     },
     'dry-run': { description: 'create nothing, but show what would be undone, and the point before each recent import' },
   },
@@ -45,8 +46,8 @@ export const spec: CommandSpec = {
     logLevel: 'log level (default warn)',
   },
   notes: [
-    'The source is only read. What happened after the point is undone in the new system, including the deletion of posts and accounts, the suspension of accounts, and password changes. Erased content does not come back.',
-    'The copy keeps later restrictions, such as blocks, removals from channels and groups, revoked roles, and the suspension or deletion of channels. It also keeps the stricter site settings, and scheduled posts that were changed or are overdue wait for their authors.',
+    'The source is only read. The new system lacks what was added after the point, and whatever an import or a migration deleted or edited since then is back.',
+    'What people took back stays: deletions, edits, changed passwords and login methods, ended sessions, suspensions, blocks and other restrictions. The command lists them. The stricter site settings stay too, and scheduled posts that were changed or are overdue wait for their authors.',
     'The new system sends no email, Web Push notifications or webhooks, and does not federate, until you run "starling outbound allow". Its event log has a new id, as after a restore.',
     'If the command is interrupted, run it again. To recover into a cluster, recover into a directory, and then use "starling move".',
   ],

@@ -6,7 +6,7 @@ import type { RecoveredSystem, RecoveryPreview } from '../../operations/recover/
 import { toIsoTime } from '../../platform/iso-time.ts';
 import { counted } from '../../text/counted.ts';
 import { isChannelId } from '../../network/model/values/channel.ts';
-import { describeRestrictions } from './restrictions.ts';
+import { describeObjections, describeRestrictions } from './restrictions.ts';
 import { commandInDirectory } from './start-command.ts';
 import { nameCommits } from '../../operations/log-repair/commits.ts';
 
@@ -39,8 +39,9 @@ export function describePoint(recovery: RecoveryPreview): string[] {
     `Kept:    ${counted(lastKept.commit, 'commit')}, up to ${describe(lastKept)}`,
     `Omitted: ${omitted.first ? `${counted(omitted.commits, 'commit')}, from ${describe(omitted.first)}` : 'nothing'}`,
     ...(carried.length > 0 ? [`Kept from after the point: ${carried.join('; ')}`] : []),
-    ...describeRestrictions('Later restrictions that are kept, unless you pass --undo-restrictions:', carriedOver, recovery),
-    ...describeRestrictions('Later restrictions that are undone:', undoneRestrictions, recovery),
+    ...describeRestrictions('Later deletions, edits and restrictions that are kept:', carriedOver, recovery),
+    ...describeObjections(carriedOver, recovery),
+    ...describeRestrictions('Later deletions, edits and restrictions that are undone:', undoneRestrictions, recovery),
   ];
 }
 
@@ -62,26 +63,15 @@ export function findWarnings(recovery: RecoveryPreview & Partial<RecoveredSystem
       const name = isChannel ? 'channel' : (erasedNames[repair.type] ?? 'account setting');
       erased.set(name, (erased.get(name) ?? 0) + 1);
     }
-  // The deletion of erased content is repeated, so it is not undone.
-  const protections = new Map(omitted.warnings);
-  for (const [name, count] of erased) protections.set(`${name} deletion`, (protections.get(`${name} deletion`) ?? 0) - count);
-  const reopened = [...omitted.closedAccounts]
-    .filter(([stream]) => !repairs.get(stream)?.some((repair) => repair !== 'password' && repair.type === 'AccountDeleted'))
-    .map(([stream, standing]) => `@${accounts.get(stream)} (${standing})`);
   const emptied = recovery.reserved.flatMap(({ handle, isDeleted }) => (isDeleted ? [] : `@${handle}`));
-  const undone = list([...protections].toSorted(([a], [b]) => a.localeCompare(b, 'en')));
   const withoutPassword = [...repairs].filter(([, all]) => all.includes('password')).map(([stream]) => `@${accounts.get(stream)}`);
 
   return [
     ...describeUnreadable(recovery),
-    undone && `these later changes are undone: ${undone}. Repeat them, or tell their users, before you open the site.`,
-    reopened.length > 0 && `these accounts are active again: ${reopened.join(', ')}.`,
-    recovery.removedByStaff.length > 0 &&
-      `these posts stay removed, but the staff's decisions about them are undone, so their authors cannot appeal. For 30 days, staff can review and restore them on the website: ${recovery.removedByStaff.join(', ')}.`,
     emptied.length > 0 &&
       `other servers know these later accounts, so they remain, but empty and without a password: ${emptied.join(', ')}. Give each owner a link from "starling user link".`,
     omitted.hasMigration &&
-      'rows that were migrated after the point are undone, so begin the next migration with a complete, current export. The users and channels that it creates again lack the bans, blocks, roles, privacy settings and deletions that only Starling had.',
+      'rows that were migrated after the point are undone, including their deletions and edits, so begin the next migration with a complete, current export. The users and channels that it creates again lack the bans, blocks, roles, privacy settings and deletions that only Starling had.',
     backupTime &&
       `all deletions, suspensions, blocks and password changes since the backup of ${backupTime} are undone, and cannot be counted.`,
     backupTime && membersWarning,

@@ -2,86 +2,120 @@ import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
 import type { DomainEvent } from '../../events/event-types.ts';
 import { streamOwner, userStreamOf, type StreamName } from '../../events/ids.ts';
 import { undoRuleOf } from '../../network/events.ts';
-import type { AnyEvent, CarryOver, OtherStreams, Restriction } from '../../network/model/declarations/undo-rule.ts';
-import type { Repair } from './erased-content.ts';
+import type { AnyEvent, CarryOver, History, OtherStreams, Restriction, Withdrawal } from '../../network/model/declarations/undo-rule.ts';
 import { GroupMembers } from './group-members.ts';
+import { isImported } from './imports.ts';
+import { authorOf, imposerOf, objectsTo, type Author, type Objection } from './objection.ts';
 
-type Rule = CarryOver | Restriction;
-
-interface Undone {
-  readonly rule: Rule;
-  readonly events: DomainEvent[];
-}
-
-/** Events that a recovery appends, because undoing later ones would publish or open something. */
+/** Events that a recovery appends, because undoing later ones would publish, open or revive something. */
 export interface CarriedOver {
   readonly stream: StreamName;
-  readonly rule: Rule;
+  readonly rule: CarryOver | Restriction | Withdrawal;
   readonly events: readonly DomainEvent[];
+  /** The commit in which a withdrawal was made. */
+  readonly commit?: number;
+  /** Who made it, or the restrictions that the rule considered. */
+  readonly authors: readonly Author[];
 }
 
-/** The users and channels whose later restrictions the operator wants undone. */
-export type Objection = 'all' | ReadonlySet<StreamName>;
+export interface Decided {
+  /** In the order in which to append them. */
+  readonly carriedOver: readonly CarriedOver[];
+  /** What would have been carried over if the operator had not objected. */
+  readonly undoneRestrictions: readonly CarriedOver[];
+}
 
-/** Collects the omitted events whose rule can carry something over. */
+interface Undone {
+  readonly rule: CarriedOver['rule'];
+  readonly event: DomainEvent;
+  readonly commit: RecordedCommit;
+}
+
+/** Finds the streams with omitted events whose rule can carry something over, and applies those rules. */
 export class CarryOvers {
-  readonly #undone = new Map<StreamName, Map<Rule['carryOver'], Undone>>();
+  readonly #streams = new Set<StreamName>();
+  readonly #lostPosts = new Set<unknown>();
   readonly #groups = new GroupMembers();
   readonly #accounts: ReadonlyMap<StreamName, unknown>;
+  #lastKept = 0;
+  #lastOmitted = 0;
 
   /** `accounts` must have the users and channels of the point by the time that a commit is omitted. */
   constructor(accounts: ReadonlyMap<StreamName, unknown>) {
     this.#accounts = accounts;
   }
 
-  keep({ stream, events }: RecordedCommit): void {
+  keep({ stream, events, commit }: RecordedCommit): void {
+    this.#lastKept = commit;
     for (const event of events) if (event.type === 'MessageSent') this.#groups.apply(event, streamOwner(stream)!, true);
   }
 
-  omit({ stream, events }: RecordedCommit): void {
-    const owner = streamOwner(stream);
-    for (const event of events) {
+  omit(commit: RecordedCommit): void {
+    const owner = streamOwner(commit.stream);
+    this.#lastOmitted = commit.commit;
+    for (const event of commit.events) {
       if (event.type === 'MessageSent') this.#groups.apply(event, owner!, false);
-      const rule = undoRuleOf(event, stream);
-      if (rule === 'harmless' || !('carryOver' in rule) || (owner !== undefined && !this.#accounts.has(stream))) continue;
-      const byRule = this.#undone.get(stream) ?? new Map<Rule['carryOver'], Undone>();
-      if (!byRule.get(rule.carryOver)?.events.push(event)) this.#undone.set(stream, byRule.set(rule.carryOver, { rule, events: [event] }));
+      if (event.type === 'MessageSent') this.#lostPosts.add(event.messageId);
+      if (event.type === 'PostCreated') this.#lostPosts.add(event.postId);
     }
+    if ((owner === undefined || this.#accounts.has(commit.stream)) && findUndone(commit).length > 0) this.#streams.add(commit.stream);
   }
 
-  /** The events follow the `repairs` of their stream. */
-  async decide(log: EventLog, lastKept: number, repairs: ReadonlyMap<StreamName, readonly Repair[]>, objection: Objection) {
-    const [carriedOver, undoneRestrictions]: [CarriedOver[], CarriedOver[]] = [[], []];
+  async decide(log: EventLog, objection: Objection, signal: AbortSignal): Promise<Decided> {
+    const [carriedOver, undoneRestrictions]: [CarriedOver[][], CarriedOver[][]] = [[], []];
     const departures = this.#groups.lastingDepartures();
     const others: OtherStreams = {
       hasAccount: (userId) => this.#accounts.has(userStreamOf(userId)),
+      isLost: (postId) => this.#lostPosts.has(postId),
       membersBefore: (messageId) => departures.get(messageId),
     };
-    for (const [stream, byRule] of this.#undone) {
-      const kept: DomainEvent[] = [];
-      for await (const commits of log.read(stream)) for (const { commit, events } of commits) if (commit <= lastKept) kept.push(...events);
-      for (const repair of repairs.get(stream) ?? []) if (repair !== 'password') kept.push(repair);
-      if (endsStream(kept)) continue;
-      const isObjectedTo = (rule: Rule, event: DomainEvent) =>
-        'describe' in rule && (objection === 'all' || objection.has(stream) || objection.has(imposerOf(rule, event) ?? stream));
-      const decide = (isObjected: boolean): CarriedOver[] =>
-        [...byRule.values()].flatMap(({ rule, events: all }) => {
-          const undone = all.filter((event) => isObjectedTo(rule, event) === isObjected);
-          const events = undone.length > 0 ? (rule.carryOver(undone as never, kept as never, others) as DomainEvent[]) : [];
-          return events.length > 0 ? { stream, rule, events } : [];
-        });
-      const decided = decide(false);
-      const deletion = decided.find(({ events }) => endsStream(events));
-      carriedOver.push(...(deletion ? [deletion] : decided));
-      undoneRestrictions.push(...decide(true));
+    const isObjectedTo = ({ rule, event, commit }: Undone) => 'describe' in rule && objectsTo(objection, commit, imposerOf(rule, event));
+    for (const stream of this.#streams) {
+      signal.throwIfAborted();
+      const [kept, omitted]: [DomainEvent[], RecordedCommit[]] = [[], []];
+      for await (const commits of log.read(stream))
+        for (const commit of commits) {
+          if (commit.commit <= this.#lastKept) kept.push(...commit.events);
+          else if (commit.commit <= this.#lastOmitted) omitted.push(commit);
+        }
+      const history = { ...others, kept, later: omitted.flatMap(({ events }) => events) } as History;
+      const undone = omitted.flatMap(findUndone);
+      const [accepted, objected] = [undone.filter((each) => !isObjectedTo(each)), undone.filter(isObjectedTo)];
+      carriedOver.push(summarize(stream, accepted, history), repeat(stream, accepted, history));
+      undoneRestrictions.push(summarize(stream, objected, history), repeat(stream, objected, history));
     }
-    return { carriedOver, undoneRestrictions };
+    // Withdrawals come last, because nothing may follow the deletion of an account.
+    const ordered = carriedOver.flat().toSorted((a, b) => (a.commit ?? 0) - (b.commit ?? 0));
+    return { carriedOver: ordered, undoneRestrictions: undoneRestrictions.flat() };
   }
 }
 
-const endsStream = (events: readonly DomainEvent[]): boolean => events.at(-1)?.type === 'AccountDeleted';
+function findUndone(commit: RecordedCommit): Undone[] {
+  return commit.events.flatMap((event) => {
+    const rule = undoRuleOf(event, commit.stream);
+    return rule === 'harmless' || ('repeat' in rule && !rule.outlastsImport && isImported(commit)) ? [] : { rule, event, commit };
+  });
+}
 
-export function imposerOf(rule: Restriction, event: DomainEvent): StreamName | undefined {
-  const channelId = rule.imposedBy?.(event as AnyEvent);
-  return channelId && userStreamOf(channelId);
+/** Each of these rules decides on all of its events at once. */
+function summarize(stream: StreamName, undone: readonly Undone[], history: History): CarriedOver[] {
+  const groups = new Map<unknown, { readonly rule: CarryOver | Restriction; readonly members: Undone[] }>();
+  for (const each of undone) {
+    const { rule } = each;
+    if ('carryOver' in rule && !groups.get(rule.carryOver)?.members.push(each)) groups.set(rule.carryOver, { rule, members: [each] });
+  }
+  return [...groups.values()].flatMap(({ rule, members }) => {
+    const events = rule.carryOver(members.map(({ event }) => event) as AnyEvent[], history.kept, history) as DomainEvent[];
+    return events.length > 0 ? { stream, rule, events, authors: members.flatMap(({ commit }) => authorOf(commit) ?? []) } : [];
+  });
+}
+
+function repeat(stream: StreamName, undone: readonly Undone[], history: History): CarriedOver[] {
+  const repeaters = new Map<unknown, ReturnType<Withdrawal['repeat']>>();
+  return undone.flatMap(({ rule, event, commit }) => {
+    if (!('repeat' in rule)) return [];
+    if (!repeaters.has(rule.repeat)) repeaters.set(rule.repeat, rule.repeat(history));
+    const events = repeaters.get(rule.repeat)!(event as AnyEvent) as DomainEvent[];
+    return events.length > 0 ? { stream, rule, events, commit: commit.commit, authors: [authorOf(commit) ?? []].flat() } : [];
+  });
 }

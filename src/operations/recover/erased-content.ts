@@ -16,6 +16,8 @@ interface ErasedInStream {
   readonly repairs: Map<string, Repair>;
   /** Maps the rule's other keys, such as that of a keyword's filter, to the first keys. */
   readonly children: Map<string, string[]>;
+  /** The later deletion of the whole stream, which has been erased. It replaces all other repairs. */
+  ending?: DomainEvent;
 }
 
 export class ErasedContent {
@@ -26,6 +28,11 @@ export class ErasedContent {
   keep(commit: RecordedCommit): void {
     const { stream, events } = commit;
     if (isRedacted(commit) && !this.#streams.has(stream)) this.#streams.set(stream, { repairs: new Map(), children: new Map() });
+    this.append(stream, events, isRedacted(commit));
+  }
+
+  /** Takes what the recovery carries over, which makes most repairs unnecessary. */
+  append(stream: StreamName, events: readonly DomainEvent[], mayBeErased = true): void {
     const erased = this.#streams.get(stream);
     if (erased === undefined) return;
     for (const event of events) {
@@ -36,23 +43,27 @@ export class ErasedContent {
           this.#endedStreams.add(key.stream);
         }
       }
-      track(erased, event, isRedacted(commit));
+      track(erased, event, mayBeErased);
     }
   }
 
-  /** Takes each later commit. An erasure of an account also redacts the commit that deleted it. */
+  /** Takes each later commit, unless the point lacks its account. An erasure of an account also redacts the commit that deleted it. */
   omit(commit: RecordedCommit): void {
     const { stream, events } = commit;
-    if (!isRedacted(commit) || !this.#streams.has(stream)) return;
+    if (!isRedacted(commit)) return;
+    // An event that is carried over may have been erased too.
+    if (!this.#streams.has(stream)) this.#streams.set(stream, { repairs: new Map(), children: new Map() });
     const ending = events.find((event) => endedKeys(event, stream).some((key) => typeof key === 'object' && 'stream' in key));
-    if (ending) this.#streams.set(stream, { repairs: new Map([['stream', ending]]), children: new Map() });
+    if (ending) this.#streams.get(stream)!.ending = ending;
   }
 
   repairs(): Map<StreamName, Repair[]> {
     // Deleting an account also deletes other users' notes about it.
     const isNeeded = (repair: Repair) =>
       repair === 'password' || repair.type !== 'PrivateNoteCleared' || !this.#endedStreams.has(userStreamOf(repair.otherId));
-    const needed = [...this.#streams].map(([stream, erased]) => [stream, [...erased.repairs.values()].filter(isNeeded)] as const);
+    const needed = [...this.#streams].map(
+      ([stream, { ending, repairs }]) => [stream, ending ? [ending] : [...repairs.values()].filter(isNeeded)] as const,
+    );
     return new Map(needed.filter(([, all]) => all.length > 0));
   }
 }

@@ -1,8 +1,4 @@
 import { mkdir, rm } from 'node:fs/promises';
-import { UsageError } from '../../config/usage-error.ts';
-import { userIdOf, userStreamOf, type StreamName } from '../../events/ids.ts';
-import { parseChannelId } from '../../network/model/values/channel.ts';
-import type { Handle } from '../../platform/handle.ts';
 import { variants } from '../../media/image.ts';
 import { createShutdownStack } from '../../node/shutdown-stack.ts';
 import { logFolder, openDataDirectory, unfinishedRestore, type DataDirectory } from '../../platform/disk/data-directory.ts';
@@ -18,6 +14,7 @@ import { snapshotTables } from '../log-copy/table-snapshot.ts';
 import type { Fault } from '../verify/findings.ts';
 import { verifySystem } from '../verify/verify-system.ts';
 import { markRecovered } from './isolation.ts';
+import { parseObjection, requireAccounts } from './objection.ts';
 import { resolveBounds, type Until } from './point.ts';
 import { rewindRows } from './rewind-rows.ts';
 import type { RecoveryContext } from './context.ts';
@@ -39,7 +36,7 @@ type Context = Omit<RecoveryContext, 'stack'>;
 
 export interface RecoveryRequest {
   readonly until: Until;
-  /** The usernames and channel ids whose later restrictions are undone too. */
+  /** The values of `--undo-restrictions`. */
   readonly undoRestrictions: 'all' | readonly string[];
 }
 
@@ -84,16 +81,11 @@ async function survey(
   { until, undoRestrictions }: RecoveryRequest,
   { operation }: Context,
 ): Promise<RecoveryPreview> {
-  const objection = undoRestrictions === 'all' ? 'all' : new Set(undoRestrictions.map((name) => streamOfName(name, log.namespace)));
+  const objection = parseObjection(undoRestrictions, log.namespace);
   const bounds = await endBeforeDamage(await resolveBounds(until, log, logId), { log, logId, damage });
   const found = await surveyLog(log, bounds, operation, objection);
-  const unknown = objection !== 'all' && [...undoRestrictions].find((name) => !found.accounts.has(streamOfName(name, log.namespace)));
-  if (unknown) throw new UsageError(`--undo-restrictions: no user or channel "${unknown}" exists at that point`);
+  requireAccounts(undoRestrictions, log.namespace, (stream) => found.accounts.has(stream) || found.laterHandles.has(stream));
   return { ...found, logId, backupTime, damage };
-}
-
-function streamOfName(name: string, namespace: string): StreamName {
-  return userStreamOf(parseChannelId(name) ?? userIdOf(name.replace(/^@/, '').toLowerCase() as Handle, namespace));
 }
 
 async function fill(

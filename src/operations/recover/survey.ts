@@ -1,12 +1,12 @@
 import { createHash } from 'node:crypto';
 import { confirmedEnd } from '../../events/confirmed-end.ts';
 import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
-import type { EventType } from '../../events/event-types.ts';
+import type { DomainEvent, EventType } from '../../events/event-types.ts';
 import { streamOwner, rewindsStream, type StreamName } from '../../events/ids.ts';
 import type { Position } from '../../events/position.ts';
 import { isRedacted } from '../../events/redaction.ts';
 import { generationOf } from '../../events/codec.ts';
-import { eventsAffecting, eventTypes, undoRuleOf } from '../../network/events.ts';
+import { eventsAffecting, eventTypes } from '../../network/events.ts';
 import { legacyRowsGeneration } from '../../network/model/legacy-rows/legacy-rows.ts';
 import { imagesInEvent } from '../../network/instance/media/images-in-event.ts';
 import { isErasedImage } from '../../network/model/values/image.ts';
@@ -18,28 +18,25 @@ import { ErasedContent, type Repair } from './erased-content.ts';
 import { trackImports, type ImportRun } from './imports.ts';
 import { LostAccounts, type LostAccount } from './lost-accounts.ts';
 import { exceeds, type Bounds } from './point.ts';
-import { locateStaffRemovals } from './staff-removals.ts';
-import { CarryOvers, type CarriedOver, type Objection } from './carry-over.ts';
+import { CarryOvers, type Decided } from './carry-over.ts';
+import { objectsTo, type Objection } from './objection.ts';
 import { isChannelId } from '../../network/model/values/channel.ts';
 import { isMigrated } from '../../network/integration/migration/command-ids.ts';
 import { EndedAccess } from '../../network/integration/migration/recovery.ts';
 
 /** Describes a log on both sides of the recovery point. */
-export interface Survey {
+export interface Survey extends Decided {
   readonly lastKept: RecordedCommit;
   /** State rows that were created after this time are omitted. */
   readonly time: number;
   /** The accounts that exist at the point. A channel has no handle, so it gets a word that can replace an erased name. */
   readonly accounts: ReadonlyMap<StreamName, Handle>;
+  /** The accounts that were registered after the point. One of them may have become a moderator. */
+  readonly laterHandles: ReadonlyMap<StreamName, Handle>;
   /** The names of the channels at the point. */
   readonly channelNames: ReadonlyMap<StreamName, string>;
   readonly images: ReadonlySet<string>;
   readonly repairs: ReadonlyMap<StreamName, readonly Repair[]>;
-  readonly carriedOver: readonly CarriedOver[];
-  /** What would have been carried over if the operator had not objected. */
-  readonly undoneRestrictions: readonly CarriedOver[];
-  /** The URL paths of the posts whose removal by staff is carried over. */
-  readonly removedByStaff: readonly string[];
   readonly endedAccess: EndedAccess;
   /** The omitted accounts whose handles must stay taken. */
   readonly reserved: readonly LostAccount[];
@@ -54,10 +51,6 @@ interface Omitted {
   commits: number;
   /** Commits that are omitted although their time is within the bounds. */
   backdated: number;
-  /** Counts the events that cause a warning by its noun, except those of accounts that were registered after the point. */
-  readonly warnings: Map<string, number>;
-  /** The accounts that were suspended or deleted after the point, and still are. */
-  readonly closedAccounts: Map<StreamName, 'suspended' | 'deleted'>;
   /** The accounts whose sessions were revoked after the point. */
   readonly loggedOut: Set<StreamName>;
   /** The trackers that were started or stopped after the point. */
@@ -78,6 +71,7 @@ export async function surveyLog(
   objection: Objection = new Set(),
 ): Promise<Survey> {
   const accounts = new Map<StreamName, Handle>();
+  const laterHandles = new Map<StreamName, Handle>();
   const channelNames = new Map<StreamName, string>();
   const images = new Set<string>();
   const imports: ImportRun[] = [];
@@ -89,8 +83,6 @@ export async function surveyLog(
     first: undefined,
     commits: 0,
     backdated: 0,
-    warnings: new Map(),
-    closedAccounts: new Map(),
     loggedOut: new Set(),
     trackers: new Set(),
     hasLegacyRows: false,
@@ -99,6 +91,10 @@ export async function surveyLog(
   const digest = createRedactionDigest();
   let isUpgraded = false;
   let lastKept: RecordedCommit | undefined;
+
+  function addImages(event: DomainEvent): void {
+    for (const image of imagesInEvent(event)) if (!isErasedImage(image)) images.add(image.id);
+  }
 
   function keep(commit: RecordedCommit): void {
     lastKept = commit;
@@ -115,7 +111,7 @@ export async function surveyLog(
       if (event.type === 'ProfileChanged' && event.name !== undefined && isChannelId(streamOwner(commit.stream)!))
         channelNames.set(commit.stream, event.name);
       if (event.type === 'AccountDeleted') accounts.delete(commit.stream);
-      for (const image of imagesInEvent(event)) if (!isErasedImage(image)) images.add(image.id);
+      addImages(event);
     }
   }
 
@@ -125,22 +121,16 @@ export async function surveyLog(
     if (!exceeds(commit, bounds)) omitted.backdated += 1;
     if (commit.metadata?.commandId.startsWith('Migrate') || (!isUpgraded && legacySettings.has(commit.events[0].type)))
       omitted.hasLegacyRows = true;
-    erased.omit(commit);
     carryOvers.omit(commit);
-    endedAccess.add(commit, objection !== 'all' && !objection.has(commit.stream));
+    endedAccess.add(commit, !objectsTo(objection, commit));
     lostAccounts.omit(commit);
+    if (commit.events[0].type === 'UserRegistered') laterHandles.set(commit.stream, commit.events[0].handle);
     omitted.hasMigration ||= isMigrated(commit);
     if (streamOwner(commit.stream) !== undefined && !accounts.has(commit.stream)) return;
+    erased.omit(commit);
     for (const event of commit.events) {
       const { type } = event;
       if ('trackerId' in event) omitted.trackers.add(event.trackerId);
-      const rule = undoRuleOf(event, commit.stream);
-      if (typeof rule === 'object' && 'warn' in rule) {
-        omitted.warnings.set(rule.warn, (omitted.warnings.get(rule.warn) ?? 0) + 1);
-        if (type === 'AccountSuspended' || type === 'AccountDeleted')
-          omitted.closedAccounts.set(commit.stream, type === 'AccountDeleted' ? 'deleted' : 'suspended');
-      }
-      if (type === 'AccountRestored') omitted.closedAccounts.delete(commit.stream);
       if (eventsAffecting.sessions.has(type)) omitted.loggedOut.add(commit.stream);
     }
   }
@@ -166,17 +156,20 @@ export async function surveyLog(
     throw new OperationFailed('NOTHING_TO_RECOVER', `there is nothing to recover, because the event log ${start}`);
   }
   const time = Math.min(bounds.time, omitted.first?.time ?? Infinity);
-  const repairs = erased.repairs();
-  const decided = await carryOvers.decide(log, lastKept.commit, repairs, objection);
+  const decided = await carryOvers.decide(log, objection, signal);
+  for (const { stream, events } of decided.carriedOver) {
+    erased.append(stream, events);
+    events.forEach(addImages);
+  }
   return {
     lastKept,
     time,
     accounts,
+    laterHandles,
     channelNames,
     images,
-    repairs,
+    repairs: erased.repairs(),
     ...decided,
-    removedByStaff: await locateStaffRemovals(log, decided.carriedOver, accounts),
     endedAccess,
     reserved: lostAccounts.knownElsewhere(),
     redactionDigest: digest.result(),

@@ -14,13 +14,14 @@ import { createRedactionDigest, type Survey } from './survey.ts';
 type Context = Pick<RecoveryContext, 'ports' | 'operation'>;
 
 /**
- * Writes the kept commits under a new log id, followed by the rewind, the outbound block, the repairs and what is carried over. Returns the new log, which is still open.
+ * Writes the kept commits under a new log id, followed by the rewind, the outbound block, what is carried over and the repairs. Returns the new log, which is still open.
  * @throws {OperationFailed} if an erasure has changed the commits since the survey began.
  */
 export async function writeLog(source: EventLog, survey: Survey, directory: string, context: Context): Promise<EventLog> {
   await copyKeptCommits(source, survey, directory, context);
   const log = await openLmdbLog({ eventTypes, directory, ...context.ports });
 
+  /** Empties `events`. */
   async function append(stream: StreamName, events: DomainEvent[], perCommit: number = limits.eventsPerCommitMax): Promise<void> {
     while (events.length > 0) {
       context.operation.signal.throwIfAborted();
@@ -32,6 +33,13 @@ export async function writeLog(source: EventLog, survey: Survey, directory: stri
   try {
     await append(rewindsStream, [{ type: 'SiteRewound', cause: 'recovery' }]);
     await append(outboundStream, [{ type: 'OutboundBlocked' }]);
+    const pending: DomainEvent[] = [];
+    for (const [index, { stream, events, rule, commit }] of survey.carriedOver.entries()) {
+      for (const event of events) pending.push(event);
+      // The effects of a moderator's decision, for example, must stay in its commit.
+      if (commit !== undefined && commit === survey.carriedOver[index + 1]?.commit) continue;
+      await append(stream, pending, 'carryOver' in rule ? rule.eventsPerCommit : undefined);
+    }
     for (const [stream, repairs] of survey.repairs) {
       const name = survey.accounts.get(stream) ?? '';
       const events = repairs.filter((repair) => repair !== 'password');
@@ -40,7 +48,6 @@ export async function writeLog(source: EventLog, survey: Survey, directory: stri
         events.map((event) => (event.type === 'ProfileChanged' && event.name === '' ? { ...event, name } : event)),
       );
     }
-    for (const { stream, events, rule } of survey.carriedOver) await append(stream, [...events], rule.eventsPerCommit);
     for (const account of survey.reserved) for (const events of reserveHandle(account)) await append(account.stream, events);
     return log;
   } catch (error) {

@@ -14,7 +14,7 @@ import { redactDeleted } from '../../../src/operations/log-copy/forget.ts';
 import { membersOnlyStream } from '../../../src/network/instance/members-only/events.ts';
 import { membersOnlySetting } from '../../../src/network/instance/members-only/setting.ts';
 import { markRecovered, refuseSharedServices } from '../../../src/operations/recover/isolation.ts';
-import type { Objection } from '../../../src/operations/recover/carry-over.ts';
+import type { Objection } from '../../../src/operations/recover/objection.ts';
 import { parseUntil } from '../../../src/operations/recover/point.ts';
 import { rewindRows } from '../../../src/operations/recover/rewind-rows.ts';
 import { surveyLog } from '../../../src/operations/recover/survey.ts';
@@ -181,6 +181,12 @@ describe('what is carried over', () => {
   const removal = { type: 'PostRemoved', postId, channelId, authority: 'MANAGER' } as const;
   const removed = [removal, { type: 'PostDeleted', postId, byOperator: true, restorable: true }] as const;
   const restored = { ...removal, type: 'PostRestored' } as const;
+  const [deleted, purged] = [{ type: 'PostDeleted', postId } as const, { type: 'PostPurged', postId } as const];
+  const edited = (number: number) => ({ type: 'PostEdited', postId, number, text: `Version ${number}` }) as const;
+  const liked = { type: 'PostLiked', postId, authorId: one } as const;
+  const unliked = { ...liked, type: 'PostUnliked' } as const;
+  const passkey = (keyId: string) => ({ type: 'PasskeyAdded', keyId, credentialId: 'c', publicKey: 'p', domain: 'd', name: 'n' }) as const;
+  const passkeyRemoved = { type: 'PasskeyRemoved', keyId: 'a' } as const;
   const byStaff = { ...removal, authority: 'STAFF' } as const;
 
   test.for<[string, DomainEvent[], DomainEvent[], DomainEvent[]]>([
@@ -199,7 +205,7 @@ describe('what is carried over', () => {
     ['revoking a later role', [], [given, taken], []],
     ['replacing an operator', [operators(one, two)], [operators(two, stranger)], [operators(two)]],
     ['blocking a later account', [], [{ type: 'UserBlocked', blockedId: stranger }], []],
-    ['suspending an account', [], [{ type: 'AccountSuspended' }], []],
+    ['suspending an account', [], [{ type: 'AccountSuspended' }], [{ type: 'AccountSuspended' }]],
     ['closing registration', [], [mode('CLOSED')], [mode('CLOSED')]],
     ['a stricter mode', [mode('APPROVAL')], [mode('CLOSED'), mode('INVITED')], [mode('INVITED')]],
     ['a more open mode', [mode('INVITED')], [mode('APPROVAL')], []],
@@ -215,16 +221,18 @@ describe('what is carried over', () => {
     ['using a link without a limit', [link()], [used(one)], []],
     ['using up a later link', [], [link(1), used(one)], []],
     ['removing a post', [created], [...removed], [...removed]],
-    [
-      'removing it by a later account and decision',
-      [created],
-      [{ ...byStaff, by: stranger, decisionId: 'd' }, removed[1]],
-      [byStaff, removed[1]],
-    ],
-    ['removing and restoring it', [created], [...removed, restored], []],
-    ['removing and purging it', [created], [...removed, { type: 'PostPurged', postId }], [...removed]],
+    ['removing it by a later account', [created], [{ ...byStaff, by: stranger }, removed[1]], [byStaff, removed[1]]],
+    ['removing and restoring it', [created], [...removed, restored], [...removed, restored]],
+    ['removing and purging it', [created], [...removed, purged], [...removed, purged]],
     ['taking a removal over', [created, ...removed], [byStaff], [byStaff]],
-    ['removing it again', [created, ...removed], [restored, ...removed], []],
+    ['restoring it', [created, ...removed], [restored], [restored]],
+    ['editing and deleting a post', [created], [edited(1), edited(2), deleted], [edited(1), edited(2), deleted]],
+    ['editing and deleting a later post', [], [created, edited(1), deleted], []],
+    ['hiding a later reply', [], [created, { type: 'AnswerHidden', postId }], []],
+    ['removing a like', [liked], [unliked], [unliked]],
+    ['removing a later like', [], [liked, unliked], []],
+    ['removing a like and giving it again', [liked], [unliked, liked], []],
+    ['replacing a passkey', [passkey('a')], [passkey('b'), passkeyRemoved], [passkey('b'), passkeyRemoved]],
     ['removing a later post', [], [created, ...removed], []],
     ['canceling a scheduled post', [scheduled], [canceled], [draft]],
     ['changing one twice', [scheduled], [scheduled, scheduled], [draft]],
@@ -236,26 +244,42 @@ describe('what is carried over', () => {
   test("lists a manager's removal under its channel, and undoes it if the operator names that", async () => {
     const line = `  Channel "" (${channelId}): removal of posts of @u0`;
     const kept = await survey([created], [...removed]);
-    expect([describePoint(kept).at(-1), ...findWarnings(kept)]).toEqual([line]);
+    expect([describePoint(kept)[3], ...findWarnings(kept)]).toEqual([line]);
     const found = await survey([created], [locked, ...removed], new Set([userStreamOf(channelId)]));
     expect(found.carriedOver.flatMap(({ events }) => events)).toEqual([locked]);
-    expect(describePoint(found).slice(-2)).toEqual(['Later restrictions that are undone:', line]);
+    expect(describePoint(found).slice(-2)).toEqual(['Later deletions, edits and restrictions that are undone:', line]);
   });
 
-  test('names a post that staff removed, and keeps it removed even then', async () => {
+  test('keeps a removal by staff even then', async () => {
     const found = await survey([created], [byStaff, removed[1]], new Set([userStreamOf(channelId)]));
-    expect(describePoint(found).at(-1)).toBe('  @u0: 1 removed post');
-    expect(findWarnings(found)).toEqual([expect.stringMatching(/cannot appeal.*: \/@u0\/\d+\.$/)]);
+    expect(describePoint(found)[3]).toBe('  @u0: 1 removed post');
   });
 
-  test('is named, and the protections that are undone are counted', async () => {
+  test('deletes a purged post even if its removal is undone', async () => {
+    const found = await survey([created], [...removed, purged], new Set([userStreamOf(channelId)]));
+    expect(found.carriedOver.flatMap(({ events }) => events)).toEqual([deleted]);
+  });
+
+  test("keeps a second moderator's suspension if the first one's is undone", async () => {
+    const decision = { type: 'ModerationDecided', postId: null, measures: ['SUSPEND'], rule: '', words: '', until: null, reportIds: [] };
+    const decided = (by: UserId) => ({ ...decision, decisionId: newTimedId(systemClock, systemRandom), by }) as never;
+    const { log, idOf } = await createLog(10);
+    const [stream, second, suspended] = [userStreamOf(idOf(0)), decided(two), { type: 'AccountSuspended' } as const];
+    await log.append(stream, await log.head(stream), { time: 40, events: [decided(one), suspended] });
+    await log.append(stream, await log.head(stream), { time: 41, events: [second] });
+    const found = await surveyLog(log, { commit: Infinity, time: 30 }, operation, new Set([`by:${userStreamOf(one)}` as const]));
+    expect(found.carriedOver.flatMap(({ events }) => events)).toEqual([second, suspended]);
+  });
+
+  test('is named, with the way to undo it', async () => {
     const found = await survey([], [mode('CLOSED'), locked, { type: 'RecoveryCodeUsed' }]);
-    expect(describePoint(found).slice(2)).toEqual([
+    expect(describePoint(found).slice(2, 6)).toEqual([
       'Kept from after the point: the stricter registration mode',
       expect.stringContaining('restrictions that are kept'),
-      '  @u0: 1 private account',
+      '  @u0: 1 private account; 1 login change',
+      expect.stringContaining('--undo-restrictions'),
     ]);
-    expect(findWarnings(found)).toEqual([expect.stringContaining('are undone: 1 other login change.')]);
+    expect(findWarnings(found)).toEqual([]);
   });
 });
 
@@ -327,7 +351,9 @@ test('an erased post is deleted again, also if it has a link preview', async () 
   await append(0, { type: 'LinkPreviewAttached', postId, version: 0, followersOnly: false, preview });
   await append(0, { type: 'PostDeleted', postId });
   await erase(1);
-  const { repairs } = await surveyLog(log, { commit: 4, time: Infinity }, operation);
+  const bounds = { commit: 4, time: Infinity };
+  expect((await surveyLog(log, bounds, operation)).repairs, 'its deletion is kept').toEqual(new Map());
+  const { repairs } = await surveyLog(log, bounds, operation, 'all');
   expect(repairs.get(userStreamOf(idOf(0)))).toEqual([{ type: 'PostDeleted', postId }]);
 });
 

@@ -7,6 +7,7 @@ import type { PostHistory, PostRow } from '../../model/rows/post-row.ts';
 import type { PostId } from '../../model/values/post-id.ts';
 import { eraseContent, postImagesKey, postKey, removedImagesRule, deleteIfErased } from '../posts/redaction.ts';
 import { hasClips } from '../../model/values/image.ts';
+import { keepEdits } from '../posts/undo.ts';
 
 /** Contains the complete new content, not a diff. */
 export type PostEdited = {
@@ -55,7 +56,7 @@ export const editEvents = {
     upcasters: { 1: (fields) => fields, 2: (fields) => fields, 3: (fields) => fields, 4: (fields) => fields },
     personal: ['text', 'details', 'formerHandles'],
     affects: ['cache', 'timelines'],
-    ifUndone: { warn: 'post edit' },
+    ifUndone: keepEdits,
     redaction: {
       ends: postImagesKey,
       rules: [

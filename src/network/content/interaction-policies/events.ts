@@ -2,6 +2,7 @@ import { defineEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
 import { parsePostId } from '../../model/values/post-id.ts';
 import { isInteractionPolicy } from './policy.ts';
+import { repeatForPost } from '../../model/declarations/withdrawal.ts';
 
 // All of these are appended to the stream of the remote user whose post is replied to or reposted.
 
@@ -20,7 +21,7 @@ export const interactionEvents = {
     generation: 6,
     fields: { postId: field.id(parsePostId), policy: field.matching(isInteractionPolicy) },
     affects: ['subscriptions'],
-    ifUndone: { warn: 'reply or quote restriction' },
+    ifUndone: repeatForPost('reply rule'),
     redaction: { placeholder: true },
   }),
   InteractionApproved: defineEvent('InteractionApproved', {
@@ -35,6 +36,6 @@ export const interactionEvents = {
     generation: 6,
     fields: { postId: field.id(parsePostId) },
     affects: ['cache', 'timelines'],
-    ifUndone: { warn: 'reply or quote restriction' },
+    ifUndone: repeatForPost('hidden thread post'),
   }),
 };

@@ -6,6 +6,7 @@ import { isLinkPreview, type LinkPreview } from '../../model/values/link-preview
 import { parsePostId } from '../../model/values/post-id.ts';
 import { postImagesKey, postKey } from '../posts/redaction.ts';
 import { keepStricter } from '../../model/declarations/undo-rule.ts';
+import { repeatForPost } from '../../model/declarations/withdrawal.ts';
 
 export const linkPreviewsStream = 'link-previews' as StreamName;
 
@@ -53,7 +54,7 @@ export const linkPreviewEvents = {
     generation: 6,
     fields: { postId: field.id(parsePostId) },
     affects: ['cache', 'timelines'],
-    ifUndone: { warn: 'post edit' },
+    ifUndone: repeatForPost('removed link preview'),
     redaction: { ends: previewKey },
   }),
 

@@ -1,6 +1,7 @@
 import { defineEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
 import { parsePostId } from '../../model/values/post-id.ts';
+import { repeatEnding } from '../../model/declarations/withdrawal.ts';
 
 export const pinEvents = {
   PostPinned: defineEvent('PostPinned', { generation: 4, fields: { postId: field.id(parsePostId) }, affects: [], ifUndone: 'harmless' }),
@@ -8,6 +9,6 @@ export const pinEvents = {
     generation: 4,
     fields: { postId: field.id(parsePostId) },
     affects: [],
-    ifUndone: 'harmless',
+    ifUndone: repeatEnding('removed pin', 'PostPinned', 'postId'),
   }),
 };

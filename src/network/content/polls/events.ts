@@ -2,6 +2,7 @@ import { defineEvent, isId } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
 import { parsePostId, type PostId } from '../../model/values/post-id.ts';
 import { votesKey } from '../posts/redaction.ts';
+import { keepEdits } from '../posts/undo.ts';
 
 /** Appended to the voter's stream. `choices` has zero-based option indexes, and is absent if it has been erased. */
 export type PollVoted = { readonly type: 'PollVoted'; readonly postId: PostId; readonly choices?: readonly number[] };
@@ -34,14 +35,14 @@ export const pollEvents = {
     generation: 6,
     fields: { postId: field.id(parsePostId), endsAt: field.integer },
     affects: [],
-    ifUndone: 'harmless',
+    ifUndone: keepEdits,
   }),
   /** Precedes the `PostEdited` by which a remote post loses its poll. */
   PollRemoved: defineEvent('PollRemoved', {
     generation: 6,
     fields: { postId: field.id(parsePostId) },
     affects: ['cache', 'timelines'],
-    ifUndone: 'harmless',
+    ifUndone: keepEdits,
   }),
   /** Appended to the author's stream when the poll expires. */
   PollEnded: defineEvent('PollEnded', {

@@ -7,6 +7,7 @@ import { isFederated, isPostDetails, isPublicOrUnlisted, type PostDetails, hasCh
 import { isPostHistory } from './history.ts';
 import { eraseContent, postKey, removedImagesRule, votesKey, deleteIfErased } from './redaction.ts';
 import { hasClips } from '../../model/values/image.ts';
+import { keepDeletions } from './undo.ts';
 
 export type PostCreated = {
   readonly type: 'PostCreated';
@@ -102,7 +103,7 @@ export const postEvents = {
     personal: [],
     affects: ['cache', 'timelines'],
     // The rule of its `PostRemoved` keeps a removal.
-    ifUndone: (event) => (event['restorable'] ? 'harmless' : { warn: 'post deletion' }),
+    ifUndone: (event) => (event['restorable'] ? 'harmless' : keepDeletions),
     redaction: { ends: (event) => (event.restorable ? [] : [postKey(event), votesKey(event)]) },
     oldest({ byOperator, restorable }) {
       if (restorable) return { version: 3, generation: 8 };

@@ -4,6 +4,7 @@ import { parsePostId } from '../../model/values/post-id.ts';
 import type { PostRow } from '../../model/rows/post-row.ts';
 import { isQuotePolicy, type QuotePolicy } from '../../model/values/quote-policy.ts';
 import { keepRestriction } from '../../model/declarations/undo-rule.ts';
+import { repeatForPost } from '../../model/declarations/withdrawal.ts';
 
 const keepStricterDefault = keepRestriction('privacy setting', {
   types: ['DefaultQuotePolicyChosen'],
@@ -16,14 +17,14 @@ export const quoteEvents = {
     generation: 4,
     fields: { postId: field.id(parsePostId) },
     affects: ['cache', 'subscriptions'],
-    ifUndone: { warn: 'reply or quote restriction' },
+    ifUndone: repeatForPost('revoked quote'),
   }),
   /** Appended to the stream of a remote user who quotes another. The quote is not shown until `QuoteApproved`. */
   QuoteHeld: defineEvent('QuoteHeld', {
     generation: 6,
     fields: { postId: field.id(parsePostId) },
     affects: ['cache', 'subscriptions'],
-    ifUndone: { warn: 'reply or quote restriction' },
+    ifUndone: repeatForPost(),
   }),
   /** Appended to the quoted author's stream. `postId` is the quoting post, and `authorId` is its author. */
   QuoteApproved: defineEvent('QuoteApproved', {
@@ -36,7 +37,7 @@ export const quoteEvents = {
     generation: 5,
     fields: { postId: field.id(parsePostId), policy: field.matching(isQuotePolicy) },
     affects: ['cache', 'timelines'],
-    ifUndone: { warn: 'reply or quote restriction' },
+    ifUndone: repeatForPost('quote rule'),
     redaction: { placeholder: true },
   }),
   DefaultQuotePolicyChosen: defineEvent('DefaultQuotePolicyChosen', {

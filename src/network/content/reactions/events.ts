@@ -2,6 +2,7 @@ import { defineEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
 import { parsePostId } from '../../model/values/post-id.ts';
 import { withAddedField } from '../../../events/added-field.ts';
+import { repeatEnding } from '../../model/declarations/withdrawal.ts';
 
 // The log may contain reactions that change nothing, such as a second like of the same post. The read models ignore them.
 
@@ -24,7 +25,7 @@ export const reactionEvents = {
     generation: 2,
     fields,
     affects: ['cache', 'subscriptions'],
-    ifUndone: 'harmless',
+    ifUndone: repeatEnding('removed like', 'PostLiked', 'postId'),
     redaction: { placeholder: true },
   }),
   /** So does a migrated repost. As `history`, it counts but is in no timeline. */
@@ -44,7 +45,7 @@ export const reactionEvents = {
     generation: 2,
     fields,
     affects: ['cache', 'timelines'],
-    ifUndone: { warn: 'repost removal' },
+    ifUndone: repeatEnding('removed repost', 'PostReposted', 'postId'),
     redaction: { placeholder: true },
   }),
   PostBookmarked: defineEvent('PostBookmarked', {
@@ -58,7 +59,7 @@ export const reactionEvents = {
     generation: 2,
     fields: { postId: field.id(parsePostId) },
     affects: ['cache'],
-    ifUndone: 'harmless',
+    ifUndone: repeatEnding('removed bookmark', 'PostBookmarked', 'postId'),
     redaction: { placeholder: true },
   }),
 };

@@ -3,6 +3,7 @@ import { field } from '../../../events/fields.ts';
 import { parsePostId } from '../../model/values/post-id.ts';
 import { parseRecordId, type RecordId } from './keys.ts';
 import { withAddedField } from '../../../events/added-field.ts';
+import { repeatEnding } from '../../model/declarations/withdrawal.ts';
 
 const contentKey = ({ recordId }: { readonly recordId: RecordId }) => `record ${recordId}`;
 
@@ -46,7 +47,7 @@ export const recordEvents = {
     generation: 5,
     fields: { recordId: field.id(parseRecordId), collection: field.nonEmptyText, key: field.text.personal() },
     affects: ['subscriptions'],
-    ifUndone: { warn: 'record deletion' },
+    ifUndone: repeatEnding('record deletion', 'RecordCreated', 'recordId'),
     redaction: { ends: contentKey, rules: [{ fields: ['key'], until: contentKey, endsItself: true }], placeholder: true },
   }),
 };

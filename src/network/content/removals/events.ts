@@ -4,7 +4,7 @@ import { type EventOf, defineEvent } from '../../../events/event-types.ts';
 import { parseChannelId } from '../../model/values/channel.ts';
 import { parsePostId } from '../../model/values/post-id.ts';
 import { removalAuthorities } from './authority.ts';
-import { keepRemovals } from './undo.ts';
+import { keepDeletions, keepRemovals } from '../posts/undo.ts';
 import { type UserId, userStreamOf } from '../../../events/ids.ts';
 
 // The life of a removed post, in its author's stream:
@@ -61,7 +61,7 @@ export const removedPostEvents = {
     generation: removalsGeneration,
     fields: removalFields,
     affects: ['cache', 'timelines'],
-    ifUndone: { ...keepRemovals, warn: 'post restoration' },
+    ifUndone: keepRemovals,
     redaction: { ends: reasonKey },
   }),
   /** The removed post is now deleted permanently. */
@@ -69,7 +69,7 @@ export const removedPostEvents = {
     generation: removalsGeneration,
     fields: { postId: removalFields.postId, byOperator: field.flag },
     affects: ['subscriptions'],
-    ifUndone: { warn: 'post deletion' },
+    ifUndone: keepDeletions,
     redaction: { ends: (event) => [postKey(event), votesKey(event)] },
   }),
 };

@@ -3,6 +3,7 @@ import { field } from '../../../events/fields.ts';
 import { parseChannelId } from '../../model/values/channel.ts';
 import { parsePostId } from '../../model/values/post-id.ts';
 import { removalAuthorities } from '../removals/authority.ts';
+import { repeatForPost } from '../../model/declarations/withdrawal.ts';
 
 // A lock outlives the thread's first post and its author, so no actor owns it. These events are in the stream of the thread's channel, or
 // of the author of any of its posts. Each authority has a lock of its own, so that no race lets one of them lift the lock of a higher one.
@@ -22,7 +23,7 @@ export const lockFields = {
 const change = { generation: 8, fields: lockFields, affects: ['subscriptions'] } as const;
 
 export const threadLockEvents = {
-  ThreadLocked: defineEvent('ThreadLocked', { ...change, ifUndone: { warn: 'reply or quote restriction' } }),
+  ThreadLocked: defineEvent('ThreadLocked', { ...change, ifUndone: repeatForPost('thread lock', 'threadId') }),
   /** Also lifts the locks of lower authorities. */
-  ThreadUnlocked: defineEvent('ThreadUnlocked', { ...change, ifUndone: 'harmless' }),
+  ThreadUnlocked: defineEvent('ThreadUnlocked', { ...change, ifUndone: repeatForPost('lifted thread lock', 'threadId') }),
 };

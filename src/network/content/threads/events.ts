@@ -1,6 +1,7 @@
 import { defineEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
 import { parsePostId } from '../../model/values/post-id.ts';
+import { repeatForPost } from '../../model/declarations/withdrawal.ts';
 
 // A thread's id is the id of its first post. "Answer" in the stored event names means a reply.
 
@@ -17,20 +18,20 @@ export const threadEvents = {
     generation: 4,
     fields: { postId: field.id(parsePostId), rule: field.parsedBy(parseReplyRule) },
     affects: ['subscriptions'],
-    ifUndone: { warn: 'reply or quote restriction' },
+    ifUndone: repeatForPost('reply rule'),
   }),
   AnswerHidden: defineEvent('AnswerHidden', {
     generation: 4,
     fields,
     affects: ['cache', 'subscriptions'],
-    ifUndone: { warn: 'reply or quote restriction' },
+    ifUndone: repeatForPost('hidden thread post'),
     redaction: { placeholder: true },
   }),
   AnswerUnhidden: defineEvent('AnswerUnhidden', {
     generation: 4,
     fields,
     affects: ['cache', 'subscriptions'],
-    ifUndone: 'harmless',
+    ifUndone: repeatForPost(),
     redaction: { placeholder: true },
   }),
   ThreadLeft: defineEvent('ThreadLeft', {

@@ -4,6 +4,7 @@ import { isTimedId } from '../../../events/ids.ts';
 import type { Branded } from '../../../platform/branded.ts';
 import { limits } from '../../../config/limits.ts';
 import { isVisible } from '../../../text/visible-text.ts';
+import { repeatEnding } from '../../model/declarations/withdrawal.ts';
 
 export type ListId = Branded<string, 'ListId'>;
 
@@ -55,7 +56,7 @@ export const listEvents = {
     generation: 4,
     fields: { listId: field.id(parseListId) },
     affects: ['subscriptions'],
-    ifUndone: 'harmless',
+    ifUndone: repeatEnding('list deletion', 'ListCreated', 'listId'),
     redaction: { ends: titleKey },
   }),
   ListMemberAdded: defineEvent('ListMemberAdded', {
@@ -69,7 +70,7 @@ export const listEvents = {
     generation: 4,
     fields: { listId: field.id(parseListId), memberId: field.userId },
     affects: ['subscriptions'],
-    ifUndone: 'harmless',
+    ifUndone: repeatEnding('removed list member', 'ListMemberAdded', ({ listId, memberId }) => [listId, memberId].join()),
     redaction: { placeholder: true },
   }),
 };

@@ -1,5 +1,6 @@
 import { defineEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
+import { repeat } from '../../model/declarations/withdrawal.ts';
 
 export type TrendKind = 'hashtag' | 'post';
 
@@ -17,7 +18,7 @@ export const trendEvents = {
     generation: 5,
     fields: { kind: field.matching(isTrendKind), name: field.nonEmptyText.personal(), removed: field.boolean },
     affects: [],
-    ifUndone: { warn: 'moderation decision' },
+    ifUndone: repeat('trend decision', ({ name }, { isLost }) => !isLost(name)),
     redaction: { keepBecause: 'the hashtag must stay out of the trends, and the moderation log names it' },
   }),
 };

@@ -2,6 +2,7 @@ import { defineEvent, type EventOf, type EventType } from '../../../events/event
 import { field } from '../../../events/fields.ts';
 import { areFilterContexts, isFilterAction, isFilterId, type Keyword } from './filter.ts';
 import { toPattern } from './patterns.ts';
+import { repeatEnding } from '../../model/declarations/withdrawal.ts';
 
 type OfFilter = { readonly filterId: string };
 
@@ -25,7 +26,7 @@ export const filterEvents = {
     generation: 4,
     fields: { word: field.text.personal() },
     affects: ['timelines'],
-    ifUndone: 'harmless',
+    ifUndone: repeatEnding('filter deletion', 'WordMuted', ({ word }) => toPattern(word as string)),
     redaction: { ends: wordKey, rules: [{ fields: ['word'], until: wordKey, endsItself: true }] },
   }),
 
@@ -57,7 +58,7 @@ export const filterEvents = {
     generation: 5,
     fields: { filterId: field.nonEmptyText },
     affects: ['timelines'],
-    ifUndone: 'harmless',
+    ifUndone: repeatEnding('filter deletion', 'FilterSaved', 'filterId'),
     redaction: { ends: filterKey },
   }),
 
@@ -87,7 +88,7 @@ export const filterEvents = {
     generation: 5,
     fields: { filterId: field.matching(isFilterId), id: field.matching(isFilterId) },
     affects: ['timelines'],
-    ifUndone: 'harmless',
+    ifUndone: repeatEnding('filter deletion', 'FilterKeywordSaved', ({ filterId, id }) => [filterId, id].join()),
     redaction: { ends: keywordKey },
   }),
 };

@@ -1,6 +1,7 @@
 import { defineEvent, type EventType } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
 import { parseTopic, everyoneTag, parseFollowedTag } from '../../../text/tags.ts';
+import { repeatEnding } from '../../model/declarations/withdrawal.ts';
 
 /** Version 0.3.0 knows only hashtags. */
 const isBeyondHashtags = (tag: string): boolean => tag === everyoneTag || parseTopic(tag) !== undefined;
@@ -27,7 +28,7 @@ export const followedTagEvents = {
     ...versions,
     fields: { tag: field.text.personal() },
     affects: ['timelines'],
-    ifUndone: 'harmless',
+    ifUndone: repeatEnding('unfollowed hashtag', 'TagFollowed', ({ tag }) => toTagKey(tag as string)),
     redaction: { ends: followKey, rules: [{ fields: ['tag'], until: followKey, endsItself: true }] },
   }),
 };

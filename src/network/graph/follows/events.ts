@@ -1,6 +1,7 @@
 import { defineEvent, type EventOf } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
 import { withAddedField } from '../../../events/added-field.ts';
+import { repeatEnding } from '../../model/declarations/withdrawal.ts';
 
 export const followEvents = {
   /** A migrated follow has the time at which it began in the product, and notifies nobody. */
@@ -19,7 +20,7 @@ export const followEvents = {
     generation: 1,
     fields: { followeeId: field.userId },
     affects: ['cache', 'timelines'],
-    ifUndone: 'harmless',
+    ifUndone: repeatEnding('ended follow', 'UserFollowed', 'followeeId'),
     redaction: { placeholder: true },
   }),
 };

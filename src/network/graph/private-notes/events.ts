@@ -1,6 +1,7 @@
 import { defineEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
 import { type UserId, userStreamOf } from '../../../events/ids.ts';
+import { repeatEnding } from '../../model/declarations/withdrawal.ts';
 
 const noteKey = ({ otherId }: { readonly otherId: UserId }) => `note ${otherId}`;
 
@@ -27,7 +28,7 @@ export const privateNoteEvents = {
     generation: 5,
     fields: { otherId: field.userId },
     affects: ['cache'],
-    ifUndone: 'harmless',
+    ifUndone: repeatEnding('note deletion', 'PrivateNoteSaved', 'otherId'),
     redaction: { ends: noteKey, placeholder: true },
   }),
 };

@@ -7,7 +7,8 @@ import { eraseImage, isImage, isErasedImage, type Image } from '../../model/valu
 import { wholeStream, type RedactionRule } from '../../../events/redaction-rules.ts';
 import { parseHandle } from '../../../events/ids.ts';
 import { inChannel } from '../../model/declarations/undo-rule.ts';
-import { keepChannelClosed } from './recovery.ts';
+import { keepChannelSuspended, keepDeleted, keepLoginChange, keepStanding } from './recovery.ts';
+import { repeat } from '../../model/declarations/withdrawal.ts';
 
 /** Omitted fields are unchanged. */
 export type ProfileChanged = { readonly type: 'ProfileChanged'; readonly name?: string; readonly bio?: string } & ProfileImages &
@@ -75,7 +76,7 @@ export const accountEvents = {
     generation: 6,
     personal: erasableParts,
     affects: ['cache', 'timelines'],
-    ifUndone: { warn: 'profile change' },
+    ifUndone: repeat('profile change'),
     redaction: { ends: (event) => erasableParts.filter((part) => event[part] !== undefined).map(profileKey), rules: profileRules },
     oldest(event) {
       if (event.data !== undefined) return { version: 4, generation: 6 };
@@ -116,7 +117,7 @@ export const accountEvents = {
     generation: 3,
     personal: ['passwordHash'],
     affects: ['sessions'],
-    ifUndone: { warn: 'password change' },
+    ifUndone: repeat('password change'),
     redaction: { ends: passwordKey, rules: [passwordRule] },
     oldest: ({ byOperator, keptSession }) =>
       byOperator || keptSession !== undefined ? { version: 2, generation: 3 } : { version: 1, generation: 2 },
@@ -137,7 +138,7 @@ export const accountEvents = {
     generation: 4,
     fields: { codeHash: field.text.personal() },
     affects: [],
-    ifUndone: { warn: 'other login change' },
+    ifUndone: keepLoginChange,
     redaction: {
       ends: recoveryCodeKey,
       rules: [{ fields: ['codeHash'], until: recoveryCodeKey, repair: ({ codeHash }) => codeHash === '' && { type: 'RecoveryCodeUsed' } }],
@@ -148,7 +149,7 @@ export const accountEvents = {
     generation: 4,
     fields: {},
     affects: ['cache'],
-    ifUndone: { warn: 'other login change' },
+    ifUndone: keepLoginChange,
     redaction: { ends: recoveryCodeKey },
   }),
 
@@ -158,13 +159,13 @@ export const accountEvents = {
     generation: 3,
     fields: {},
     affects: ['cache', 'sessions', 'timelines'],
-    ifUndone: inChannel(keepChannelClosed, { warn: 'suspension' }),
+    ifUndone: inChannel(keepChannelSuspended, keepStanding),
   }),
   AccountRestored: defineEvent('AccountRestored', {
     generation: 3,
     fields: {},
     affects: ['cache', 'timelines'],
-    ifUndone: inChannel(keepChannelClosed, 'harmless'),
+    ifUndone: inChannel(keepChannelSuspended, keepStanding),
   }),
 
   AccountDeleted: defineEvent<AccountDeleted, [true?]>({
@@ -172,7 +173,7 @@ export const accountEvents = {
     generation: 3,
     personal: [],
     affects: ['cache', 'sessions', 'timelines'],
-    ifUndone: inChannel(keepChannelClosed, { warn: 'account deletion' }),
+    ifUndone: keepDeleted,
     redaction: { ends: wholeStream },
     toFields: operatorField,
     fits: isOperatorField,

@@ -1,13 +1,59 @@
-import { findStricter, switchedBy, type Restriction } from '../../model/declarations/undo-rule.ts';
+import { findStricter, switchedBy, type AnyEvent, type Restriction, type Withdrawal } from '../../model/declarations/undo-rule.ts';
+import { repeat } from '../../model/declarations/withdrawal.ts';
+
+export const keepDeleted: Withdrawal = { ...repeat(), describe: (_, isChannel) => ({ noun: isChannel ? 'deletion' : 'account deletion' }) };
+
+/** Added login methods stay too, because each may replace a removed one, without which its user would be locked out. */
+export const keepLoginChange = repeat('login change');
 
 const suspension = switchedBy('AccountSuspended', 'AccountRestored');
 
-/** A channel stays suspended or deleted. An account does not, because the operator can close it again, and its owner may want it back. */
-export const keepChannelClosed: Restriction = {
-  describe: ({ type }) => (type === 'ChannelModerated' ? undefined : { noun: type === 'AccountDeleted' ? 'deletion' : 'suspension' }),
-  carryOver(undone, kept) {
-    if (undone.at(-1)!.type === 'AccountDeleted') return undone.slice(-1);
-    // The event before a suspension names the moderator.
-    return findStricter(suspension, undone, kept).length > 0 ? undone.slice(-2) : [];
+export const keepChannelSuspended: Restriction = {
+  describe: ({ type }) => (type === 'ChannelModerated' ? undefined : { noun: 'suspension' }),
+  // The event before a suspension names the moderator.
+  carryOver: (undone, kept) => (findStricter(suspension, undone, kept).length > 0 ? undone.slice(-2) : []),
+};
+
+const measures = [
+  { name: 'SUSPEND', imposedBy: 'AccountSuspended', liftedBy: 'AccountRestored' },
+  { name: 'LIMIT', imposedBy: 'AccountLimited', liftedBy: 'AccountUnlimited' },
+] as const;
+
+const nouns: Readonly<Record<string, string>> = {
+  AccountSuspended: 'suspension',
+  AccountRestored: 'lifted suspension',
+  AccountLimited: 'account limit',
+  AccountUnlimited: 'lifted limit',
+  ModerationDecided: 'moderation decision',
+  AppealMade: 'appeal',
+};
+
+/** An account's suspensions and limits stay together with the decisions behind them, so that they can still expire and be appealed. */
+export const keepStanding: Withdrawal = {
+  outlastsImport: true,
+  describe: ({ type }) => (nouns[type] === undefined ? undefined : { noun: nouns[type] }),
+  repeat({ kept }) {
+    const inForce = new Set<string>();
+    const decisions = new Set<unknown>();
+
+    function apply(event: AnyEvent): AnyEvent[] {
+      const { type, decisionId } = event;
+      if (type === 'ModerationDecided') {
+        decisions.add(decisionId);
+        // The decision had no effect of its own if an earlier one, to which the operator objects, was in force.
+        const imposed = measures.filter(({ name }) => (event['measures'] as string[]).includes(name));
+        return [event, ...imposed.flatMap(({ imposedBy }) => apply({ type: imposedBy }))];
+      }
+      const measure = measures.find(({ imposedBy, liftedBy }) => type === imposedBy || type === liftedBy);
+      if (measure === undefined)
+        return decisionId === undefined || decisionId === 'command-line' || decisions.has(decisionId) ? [event] : [];
+      if (type === measure.liftedBy) return inForce.delete(measure.name) ? [event] : [];
+      if (inForce.has(measure.name)) return [];
+      inForce.add(measure.name);
+      return [event];
+    }
+
+    for (const event of kept) apply(event);
+    return apply;
   },
 };

@@ -2,6 +2,7 @@ import { defineEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
 import { languageOfTag } from '../../../i18n/text.ts';
 import type { Recipient } from '../../instance/mail/recipient.ts';
+import { repeat } from '../../model/declarations/withdrawal.ts';
 
 export interface ConfirmedAddress extends Recipient {
   /** The start of the period after which the address is established, in milliseconds since the epoch. Null if it is established anyway. */
@@ -23,7 +24,7 @@ export const emailEvents = {
       trustedSince: field.integer.orNull(),
     },
     affects: [],
-    ifUndone: { warn: 'email address change' },
+    ifUndone: repeat('email address change'),
     redaction: {
       ends: addressKey,
       rules: [
@@ -40,7 +41,7 @@ export const emailEvents = {
     generation: 5,
     fields: { revision: field.matching(isRevision) },
     affects: [],
-    ifUndone: { warn: 'email address change' },
+    ifUndone: repeat('email address change'),
     redaction: { ends: addressKey },
   }),
 };

@@ -1,5 +1,6 @@
 import { defineEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
+import { keepLoginChange } from '../accounts/recovery.ts';
 
 const identityKey = () => 'identity';
 
@@ -9,7 +10,7 @@ export const identityEvents = {
     generation: 4,
     fields: { identity: field.text.personal() },
     affects: [],
-    ifUndone: 'harmless',
+    ifUndone: keepLoginChange,
     redaction: {
       ends: identityKey,
       rules: [{ fields: ['identity'], until: identityKey, repair: ({ identity }) => identity === '' && { type: 'IdentityUnlinked' } }],
@@ -19,7 +20,7 @@ export const identityEvents = {
     generation: 4,
     fields: {},
     affects: ['cache'],
-    ifUndone: { warn: 'other login change' },
+    ifUndone: keepLoginChange,
     redaction: { ends: identityKey },
   }),
 };

@@ -1,5 +1,6 @@
 import { defineEvent } from '../../../events/event-types.ts';
 import { field, type ValuesOf } from '../../../events/fields.ts';
+import { keepLoginChange } from '../accounts/recovery.ts';
 
 const passkeyFields = {
   /** A hash of the credential's id, which may be long. */
@@ -21,7 +22,7 @@ export const passkeyEvents = {
     generation: 4,
     fields: passkeyFields,
     affects: [],
-    ifUndone: 'harmless',
+    ifUndone: keepLoginChange,
     redaction: {
       rules: [
         {
@@ -37,7 +38,7 @@ export const passkeyEvents = {
     generation: 4,
     fields: { keyId: field.nonEmptyText },
     affects: ['cache'],
-    ifUndone: { warn: 'other login change' },
+    ifUndone: keepLoginChange,
     redaction: { ends: passkeyKey, placeholder: true },
   }),
 };

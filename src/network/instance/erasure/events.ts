@@ -1,6 +1,7 @@
 import { defineEvent, type EventOf } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
 import type { StreamName } from '../../../events/ids.ts';
+import type { AnyEvent } from '../../model/declarations/undo-rule.ts';
 
 /** With separate streams, the current state is three lookups however long the history is. */
 export const erasureStreams = {
@@ -16,7 +17,7 @@ export const erasureEvents = {
     generation: 5,
     fields: { intervalMs: field.finiteNumber.orNull(), graceMs: field.finiteNumber },
     affects: ['cache'],
-    ifUndone: { warn: 'erasure schedule change' },
+    ifUndone: { keeps: 'the erasure schedule', carryOver: (undone: readonly AnyEvent[]) => undone.slice(-1) },
   }),
 
   /** `attempt` counts the runs since the last completed one, from 1. `deletedBy` lets the next run finish this one's work. */

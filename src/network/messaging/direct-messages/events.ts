@@ -9,6 +9,7 @@ import { postTime, type PostId } from '../../model/values/post-id.ts';
 import { isGroupChange, changesMembers, type GroupChange } from '../groups/change.ts';
 import { keepDepartures } from '../groups/recovery.ts';
 import { isRemoteOrigin, type RemoteContent } from '../../model/values/remote.ts';
+import { repeatEnding } from '../../model/declarations/withdrawal.ts';
 
 // Messages have events and tables of their own, so that no timeline, search or count can show one by mistake.
 
@@ -83,7 +84,7 @@ export const messageEvents = {
     generation: 4,
     fields: { messageId: field.id(parseMessageId) },
     affects: ['subscriptions'],
-    ifUndone: { warn: 'message deletion' },
+    ifUndone: repeatEnding('message deletion', 'MessageSent', 'messageId'),
     redaction: { ends: messageKey },
   }),
 
@@ -99,7 +100,7 @@ export const messageEvents = {
     generation: 5,
     fields: { messageId: field.id(parseMessageId) },
     affects: ['subscriptions'],
-    ifUndone: 'harmless',
+    ifUndone: repeatEnding('removed like', 'MessageLiked', 'messageId'),
     redaction: { placeholder: true },
   }),
 };

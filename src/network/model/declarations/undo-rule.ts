@@ -5,11 +5,11 @@ import { isChannelId } from '../values/channel.ts';
  * What it means that `starling recover` undoes an event.
  *
  * - `harmless`: something that was added is missing, and nobody is more exposed than before.
- * - `warn`: a protection is gone, or something that was taken back returns. The command counts these events under that noun.
  * - `CarryOver`: the copy would publish or open something by itself, so the recovery appends events that prevent it.
  * - `Restriction`: someone would regain access, so the recovery appends events that prevent it, unless the operator objects.
+ * - `Withdrawal`: something that was deleted, replaced or revoked would return, so the recovery repeats the event, unless the operator objects.
  */
-export type UndoRule = 'harmless' | { readonly warn: string } | CarryOver | Restriction;
+export type UndoRule = 'harmless' | CarryOver | Restriction | Withdrawal;
 
 /** The events of a stream whose rules have the same `carryOver` are decided together. */
 interface Carrying {
@@ -24,7 +24,24 @@ export interface CarryOver extends Carrying {
   readonly keeps: string;
 }
 
-export interface Restriction extends Carrying {
+export interface Restriction extends Carrying, Objectionable {}
+
+/** Repeated events keep their order and their commits, so they need nothing that the original did not need. */
+export interface Withdrawal extends Objectionable {
+  /** Set if it stays even when an import or a migration wrote it. Otherwise, it is undone with the rest of that. */
+  readonly outlastsImport?: true;
+  /** Runs once for each stream and `repeat`. The result gets each event in turn, and returns what to append in its place. */
+  repeat(history: History): (event: AnyEvent) => readonly AnyEvent[];
+}
+
+export interface History extends OtherStreams {
+  /** The whole stream up to the point, and after it. */
+  readonly kept: readonly AnyEvent[];
+  readonly later: readonly AnyEvent[];
+}
+
+/** The command lists these, so that the operator can object. */
+export interface Objectionable {
   /** Returns undefined for an appended event that only accompanies another. */
   describe(event: AnyEvent, isChannel: boolean): RestrictionLabel | undefined;
   /** The channel that imposed it on the owner of the stream, if any. It is listed there, and the operator can object to either. */
@@ -42,6 +59,8 @@ export interface RestrictionLabel {
 export interface OtherStreams {
   /** Whether the copy has this account. Someone else could register the handle of one that it lacks, and get the same id. */
   hasAccount(userId: UserId): boolean;
+  /** Whether this post or direct message was written after the point. */
+  isLost(postId: unknown): boolean;
   /** The members that a group has in the copy, if this message permanently ended one of their memberships. */
   membersBefore(messageId: string): ReadonlySet<UserId> | undefined;
 }

@@ -2,6 +2,7 @@ import { defineEvent, type EventOf } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
 import { isUuid, type StreamName } from '../../../events/ids.ts';
 import type { Branded } from '../../../platform/branded.ts';
+import { keepChanges } from './undo.ts';
 
 export type AnnouncementId = Branded<string, 'AnnouncementId'>;
 
@@ -27,7 +28,7 @@ export const announcementEvents = {
       endsAt: field.integer.orNull(),
     },
     affects: ['subscriptions'],
-    ifUndone: 'harmless',
+    ifUndone: keepChanges,
     redaction: {
       ends: textKey,
       rules: [
@@ -44,7 +45,7 @@ export const announcementEvents = {
     generation: 5,
     fields: { announcementId: field.id(parseAnnouncementId), by: field.userId },
     affects: ['subscriptions'],
-    ifUndone: { warn: 'announcement removal' },
+    ifUndone: keepChanges,
     redaction: { ends: textKey },
   }),
 

@@ -7,6 +7,8 @@ import { parsePostId } from '../../model/values/post-id.ts';
 import { parseReportId } from '../../model/values/report-id.ts';
 import { profileMeasures, strikeMeasures } from '../../model/values/strikes.ts';
 import { withAddedField } from '../../../events/added-field.ts';
+import { keepStanding } from '../../identity/accounts/recovery.ts';
+import { inChannel } from '../../model/declarations/undo-rule.ts';
 
 // These events are in the stream of the user or channel they concern. The effects of a decision, an appeal or an expiry follow it in the same commit.
 
@@ -62,6 +64,9 @@ export type DecisionFields = ValuesOf<typeof decisionFields>;
 /** The event generation from which channels have reports, decisions and appeals. */
 export const channelCasesGeneration = 7;
 
+/** The effects of a decision about a channel have rules of their own. */
+const keepCase = inChannel('harmless', keepStanding);
+
 const moderationDecided = defineEvent('ModerationDecided', {
   version: 3,
   generation: channelCasesGeneration,
@@ -74,7 +79,7 @@ const moderationDecided = defineEvent('ModerationDecided', {
     channel: field.record({ managerId: field.userId.optional() }).optional(),
   },
   affects: ['cache', 'subscriptions'],
-  ifUndone: { warn: 'moderation decision' },
+  ifUndone: keepCase,
   redaction: { keepBecause: 'the moderation record outlives the account' },
 });
 
@@ -111,7 +116,7 @@ export const moderationEvents = {
       generation: channelCasesGeneration,
       fields: { decisionId: field.id(parseDecisionId), words: moderationText.personal(), by: field.userId.optional() },
       affects: ['cache'],
-      ifUndone: { warn: 'appeal' },
+      ifUndone: keepCase,
       redaction: { rules: [{ fields: ['words'] }] },
     }),
   ),
@@ -120,7 +125,7 @@ export const moderationEvents = {
     generation: 4,
     fields: { decisionId: field.id(parseDecisionId), by: field.userId, granted: field.boolean, words: moderationText.personal() },
     affects: ['cache', 'subscriptions'],
-    ifUndone: 'harmless',
+    ifUndone: keepCase,
     redaction: { keepBecause: 'the moderation record outlives the account' },
   }),
 
@@ -137,16 +142,16 @@ export const moderationEvents = {
     generation: 4,
     fields: { decisionId: field.id(parseDecisionId) },
     affects: ['cache', 'subscriptions'],
-    ifUndone: 'harmless',
+    ifUndone: keepCase,
   }),
   /** The user's posts and notifications now reach only their followers. */
   AccountLimited: defineEvent('AccountLimited', {
     generation: 4,
     fields: {},
     affects: ['cache', 'timelines'],
-    ifUndone: { warn: 'account limit' },
+    ifUndone: keepStanding,
   }),
-  AccountUnlimited: defineEvent('AccountUnlimited', { generation: 4, fields: {}, affects: ['cache', 'timelines'], ifUndone: 'harmless' }),
+  AccountUnlimited: defineEvent('AccountUnlimited', { generation: 4, fields: {}, affects: ['cache', 'timelines'], ifUndone: keepStanding }),
 };
 
 export type ModerationDecided = EventOf<typeof moderationEvents, 'ModerationDecided'>;

@@ -7,6 +7,7 @@ import { parseReportId, type ReportId } from '../../model/values/report-id.ts';
 import { isChannelId } from '../../model/values/channel.ts';
 import { withAddedField } from '../../../events/added-field.ts';
 import { channelCasesGeneration } from '../decisions/events.ts';
+import { keepReports } from './undo.ts';
 
 // These events are stored in the reporter's stream.
 
@@ -44,7 +45,7 @@ export const reportEvents = {
     },
     personal: ['reason'],
     affects: [],
-    ifUndone: { warn: 'report' },
+    ifUndone: keepReports,
     redaction: {
       keepBecause: 'deleting an account must not remove reports',
       rules: [
@@ -81,7 +82,7 @@ export const reportEvents = {
     generation: 6,
     fields: { reportId: field.id(parseReportId) },
     affects: ['cache'],
-    ifUndone: 'harmless',
+    ifUndone: keepReports,
     redaction: { ends: reportKey },
   }),
 
@@ -93,7 +94,7 @@ export const reportEvents = {
       generation: channelCasesGeneration,
       fields: { reportId: field.id(parseReportId), ofChannel: field.flag },
       affects: ['cache', 'subscriptions'],
-      ifUndone: 'harmless',
+      ifUndone: keepReports,
     }),
   ),
 };

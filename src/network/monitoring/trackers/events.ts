@@ -1,6 +1,7 @@
 import { defineEvent } from '../../../events/event-types.ts';
 import { field, type ValuesOf } from '../../../events/fields.ts';
 import { sourceTypes } from './message.ts';
+import { repeatEnding } from '../../model/declarations/withdrawal.ts';
 
 // The events have their own times, in milliseconds since the epoch, because a migrated tracker is older than its commit.
 
@@ -28,7 +29,7 @@ export const trackerEvents = {
     generation: 5,
     fields: { trackerId: field.nonEmptyText, stoppedAt: field.integer },
     affects: [],
-    ifUndone: { warn: 'stopped tracker' },
+    ifUndone: repeatEnding('stopped tracker', 'TrackerLaunched', 'trackerId'),
     redaction: { placeholder: true },
   }),
 };

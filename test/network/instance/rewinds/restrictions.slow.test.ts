@@ -75,7 +75,7 @@ test('a recovery keeps later restrictions, lists them, and asks managers to chec
   expect(await recover('@nobody')).toMatchObject({ code: 2, output: expect.stringContaining('no user or channel "@nobody"') });
   const { code, output } = await recover(takenOver.id);
   expect(code, output).toBe(0);
-  const [kept, undone] = output.split('Later restrictions that are undone:');
+  const [kept, undone] = output.split('restrictions that are undone:');
   const removed = [bo, cleo, invited, gone].map(({ handle }) => `@${handle}`).join(', ');
   expect(kept).toContain(
     `"The <Committee>" (${club.id}): removal of ${removed}; ban of @${bo.handle}; demotion of @${dan.handle}; stricter rule`,

@@ -1,6 +1,7 @@
 import { defineEvent, type EventOf } from '../../../../events/event-types.ts';
 import { field } from '../../../../events/fields.ts';
 import type { UserId } from '../../../../events/ids.ts';
+import { repeat, repeatEnding } from '../../../model/declarations/withdrawal.ts';
 
 const aliasKey = ({ aliasId }: { readonly aliasId: UserId }) => `alias ${aliasId}`;
 
@@ -22,7 +23,7 @@ export const moveEvents = {
     generation: 5,
     fields: { aliasId: field.userId },
     affects: ['cache'],
-    ifUndone: { warn: 'account move change' },
+    ifUndone: repeatEnding('removed alias', 'AliasAdded', 'aliasId'),
     redaction: { ends: aliasKey, placeholder: true },
   }),
   /** The profile of a local or remote user now points to another account. Each follower's own events record that they went along. */
@@ -30,14 +31,14 @@ export const moveEvents = {
     generation: 5,
     fields: { targetId: field.userId },
     affects: ['cache'],
-    ifUndone: { warn: 'account move change' },
+    ifUndone: repeat('account move', ({ targetId }, { hasAccount }) => hasAccount(targetId as UserId)),
     redaction: { placeholder: true },
   }),
   AccountMoveCanceled: defineEvent('AccountMoveCanceled', {
     generation: 5,
     fields: {},
     affects: ['cache'],
-    ifUndone: { warn: 'account move change' },
+    ifUndone: repeat('canceled move'),
   }),
 };
 

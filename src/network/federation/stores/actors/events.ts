@@ -3,6 +3,7 @@ import { field, type Typed } from '../../../../events/fields.ts';
 import { isRecord } from '../../../../platform/json.ts';
 import { isRemoteOrigin, type RemoteProfile } from '../../../model/values/remote.ts';
 import type { ActorUpdate, RemoteActor } from './actor.ts';
+import { repeat } from '../../../model/declarations/withdrawal.ts';
 
 export type ActorDetails = Pick<RemoteActor, 'inbox' | 'sharedInbox' | 'followersUri' | 'featuredUri' | 'keys'> & {
   readonly shown: RemoteProfile;
@@ -50,7 +51,7 @@ export const remoteActorEvents = {
     oldest: ({ actor }) => (needsGeneration6(actor) ? { version: 2, generation: 6 } : { version: 1, generation: 5 }),
     upcasters: { 1: (fields) => fields },
     affects: ['cache', 'timelines'],
-    ifUndone: 'harmless',
+    ifUndone: repeat(),
     redaction: {
       ends: actorKey,
       rules: [
@@ -69,6 +70,6 @@ export const remoteActorEvents = {
     generation: 6,
     fields: { lastUpdate: field.matching(isActorUpdate).optional() },
     affects: [],
-    ifUndone: 'harmless',
+    ifUndone: repeat(),
   }),
 };

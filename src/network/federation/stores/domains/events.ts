@@ -3,6 +3,7 @@ import { defineEvent, defineIdEvent } from '../../../../events/event-types.ts';
 import { field } from '../../../../events/fields.ts';
 import type { Severity } from '../../../../text/domain-rule.ts';
 import type { CarryOver } from '../../../model/declarations/undo-rule.ts';
+import { keepStanding } from '../../../identity/accounts/recovery.ts';
 
 export const domainRulesStream = 'domain-rules' as StreamName;
 
@@ -38,5 +39,9 @@ export const domainEvents = {
   }),
   AllowListEnabled: defineEvent('AllowListEnabled', { generation: 5, fields: {}, affects: ['cache'], ifUndone: keepRules }),
   AllowListDisabled: defineEvent('AllowListDisabled', { generation: 5, fields: {}, affects: ['cache'], ifUndone: keepRules }),
-  DomainMeasureApplied: { ...defineIdEvent<DomainMeasureApplied>('DomainMeasureApplied', 'measure', 5), affects: [], ifUndone: 'harmless' },
+  DomainMeasureApplied: {
+    ...defineIdEvent<DomainMeasureApplied>('DomainMeasureApplied', 'measure', 5),
+    affects: [],
+    ifUndone: keepStanding,
+  },
 };
