@@ -92,14 +92,16 @@ export function createSessionTable(database: Database, isRevoked = 'false') {
       }));
     },
 
-    /** Deletes the session and notifies all gateways in one statement. */
-    async end(sessionId: string): Promise<void> {
+    /** Deletes the session and notifies all gateways in one statement. Returns its user, if it existed. */
+    async end(sessionId: string): Promise<UserId | undefined> {
       const { channel, payload } = endedMessage(sessionId);
-      await database.query({
+      const [ended] = await database.query<{ user_id: UserId | null }>({
         name: 'end-session',
-        text: 'with ended as (delete from starling.sessions where token_hash = $1) select pg_notify($2, $3)',
+        text: `with ended as (delete from starling.sessions where token_hash = $1 returning user_id)
+          select (select user_id from ended), pg_notify($2, $3)`,
         values: [toTokenHash(sessionId), channel, payload],
       });
+      return ended!.user_id ?? undefined;
     },
 
     /** Returns the ids of the deleted sessions. */

@@ -116,8 +116,9 @@ export function createPostgresSessions(ports: {
     },
 
     async end(sessionId) {
-      await table.end(sessionId);
+      const userId = await table.end(sessionId);
       await broadcastEnded([sessionId]);
+      return userId;
     },
 
     async endAll(userId, before, exceptId) {

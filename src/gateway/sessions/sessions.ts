@@ -53,7 +53,8 @@ export interface Sessions {
   open(userId: UserId, options?: SessionOptions): Promise<{ readonly token: string; readonly session: Session }>;
   /** Returns null if the token is unknown, malformed, expired or revoked. */
   find(token: string): Promise<Session | null>;
-  end(sessionId: string): Promise<void>;
+  /** Returns the session's user, unless it had ended already. */
+  end(sessionId: string): Promise<UserId | undefined>;
   /** Lists a user's sessions, most recently used first. */
   list(userId: UserId): Promise<readonly SessionSummary[]>;
   /**

@@ -131,7 +131,7 @@ export async function surveyLog(
     for (const event of commit.events) {
       const { type } = event;
       if ('trackerId' in event) omitted.trackers.add(event.trackerId);
-      if (eventsAffecting.sessions.has(type)) omitted.loggedOut.add(commit.stream);
+      if (eventsAffecting.sessions.has(type) && type !== 'SessionEnded') omitted.loggedOut.add(commit.stream);
     }
   }
 

@@ -763,6 +763,10 @@ const version1: Record<
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["IdentityUnlinked",1]]]`,
     recordedOf({ type: 'IdentityUnlinked' }),
   ],
+  SessionEnded: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["SessionEnded",1,"hash"]]]`,
+    recordedOf({ type: 'SessionEnded', sessionId: 'hash' }),
+  ],
   SessionsEnded: [
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["SessionsEnded",1]]]`,
     recordedOf({ type: 'SessionsEnded' }),
@@ -1153,6 +1157,7 @@ describe('the codec', () => {
       AppAuthorized: [],
       ReportClosed: [],
       PasswordChanged: ['passwordHash'],
+      SessionEnded: [],
       SessionsEnded: [],
       RecoveryCodeMade: ['codeHash'],
       RecoveryCodeUsed: [],

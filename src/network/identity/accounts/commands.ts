@@ -185,6 +185,14 @@ const changePassword = defineCommand('ChangePassword', {
     accept({ type: 'PasswordChanged', passwordHash, ...(keptSession !== undefined && { keptSession }), ...(byOperator && { byOperator }) }),
 });
 
+const endSession = defineCommand('EndSession', {
+  rateLimit: 'unlimited',
+  format: 11,
+  fields: { sessionId: field.id(parseDigest) },
+  fingerprint: ['sessionId'],
+  decide: ({ sessionId }) => accept({ type: 'SessionEnded', sessionId }),
+});
+
 const endSessions = defineCommand('EndSessions', {
   rateLimit: 'unlimited',
   format: 5,
@@ -257,6 +265,16 @@ const handlers: EventHandlers<AccountState> = {
 export const accountCommands = {
   initial: { registered: false, isRemote: false, standing: 'active' } as AccountState,
   rejections,
-  commands: [registerUser, updateProfile, changeProfileImages, changePassword, endSessions, deleteAccount, suspendAccount, restoreAccount],
+  commands: [
+    registerUser,
+    updateProfile,
+    changeProfileImages,
+    changePassword,
+    endSession,
+    endSessions,
+    deleteAccount,
+    suspendAccount,
+    restoreAccount,
+  ],
   handlers,
 } as const;

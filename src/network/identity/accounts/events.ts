@@ -7,7 +7,7 @@ import { eraseImage, isImage, isErasedImage, type Image } from '../../model/valu
 import { wholeStream, type RedactionRule } from '../../../events/redaction-rules.ts';
 import { parseHandle } from '../../../events/ids.ts';
 import { inChannel } from '../../model/declarations/undo-rule.ts';
-import { keepChannelSuspended, keepDeleted, keepLoginChange, keepStanding } from './recovery.ts';
+import { keepChannelSuspended, keepDeleted, keepLoggedOut, keepLoginChange, keepStanding } from './recovery.ts';
 import { repeat } from '../../model/declarations/withdrawal.ts';
 
 /** Omitted fields are unchanged. */
@@ -153,6 +153,14 @@ export const accountEvents = {
     redaction: { ends: recoveryCodeKey },
   }),
 
+  /** `sessionId` is the hash of a token that was logged out or revoked. */
+  SessionEnded: defineEvent('SessionEnded', {
+    generation: 9,
+    fields: { sessionId: field.nonEmptyText },
+    affects: ['sessions'],
+    ifUndone: keepLoggedOut,
+    redaction: { placeholder: true },
+  }),
   SessionsEnded: defineEvent('SessionsEnded', { generation: 3, fields: {}, affects: ['sessions'], ifUndone: 'harmless' }),
   /** The user and their content are hidden until the account is restored. */
   AccountSuspended: defineEvent('AccountSuspended', {

@@ -5,7 +5,7 @@ import { accountCommands } from './commands.ts';
 import { accountErrors } from './errors.ts';
 import { accountEvents } from './events.ts';
 import { accountPublicEvents } from './public-events.ts';
-import { users, recoveryCodes, reauthenticationColumn } from './table.ts';
+import { users, endedSessions, recoveryCodes, reauthenticationColumn } from './table.ts';
 import { loginMethodCommands } from './login-methods.ts';
 
 export const accountsFeature: Feature<'accounts'> = {
@@ -13,7 +13,7 @@ export const accountsFeature: Feature<'accounts'> = {
   publicEvents: accountPublicEvents,
   commands: [accountCommands, loginMethodCommands],
   errors: accountErrors,
-  tables: [users, recoveryCodes, inactiveAccounts],
+  tables: [users, recoveryCodes, endedSessions, inactiveAccounts],
   state: {
     migrations: [reauthenticationColumn, challengesTable],
     tables: [

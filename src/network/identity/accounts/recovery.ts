@@ -1,10 +1,20 @@
-import { findStricter, switchedBy, type AnyEvent, type Restriction, type Withdrawal } from '../../model/declarations/undo-rule.ts';
+import {
+  findStricter,
+  switchedBy,
+  type AnyEvent,
+  type CarryOver,
+  type Restriction,
+  type Withdrawal,
+} from '../../model/declarations/undo-rule.ts';
 import { repeat } from '../../model/declarations/withdrawal.ts';
 
 export const keepDeleted: Withdrawal = { ...repeat(), describe: (_, isChannel) => ({ noun: isChannel ? 'deletion' : 'account deletion' }) };
 
 /** Added login methods stay too, because each may replace a removed one, without which its user would be locked out. */
 export const keepLoginChange = repeat('login change');
+
+/** The source's rows of sessions may be older than its log. */
+export const keepLoggedOut: CarryOver = { keeps: 'the end of sessions', carryOver: (undone) => undone };
 
 const suspension = switchedBy('AccountSuspended', 'AccountRestored');
 

@@ -119,6 +119,15 @@ export const recoveryCodes = readModelTable({
   onAccountDeletion: { deleteBy: ['user_id'] },
 });
 
+/** The sessions that were ended one by one. Their rows in `starling.sessions` are gone, unless a restore has brought them back. */
+export const endedSessions = readModelTable({
+  name: 'ended_sessions',
+  columns: { user_id: 'uuid not null', session_id: 'text collate "C" not null', place: 'bigint not null' },
+  key: ['user_id', 'session_id'],
+  addedBy: { SessionEnded: ({ sessionId }, { user }) => ({ user_id: user, session_id: sessionId }) },
+  onAccountDeletion: { deleteBy: ['user_id'] },
+});
+
 export const reauthenticationColumn: StateTableSql = {
   name: 'proofs of sessions',
   schema: 'starling',

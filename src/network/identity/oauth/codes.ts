@@ -9,6 +9,7 @@ import type { Context } from '../../model/context.ts';
 import { makeAppPermanent } from './outbox.ts';
 import { beginRedemption, finishRedemption, markReused } from './redemptions.ts';
 import type { AppRequest } from './request.ts';
+import { revokeSession } from '../accounts/revoke-session.ts';
 
 const codes = createChallengeStore<Omit<AppRequest, 'state'> & { userId: UserId; sessionId: string }>('OAuth', limits.appCodeMs);
 
@@ -40,12 +41,12 @@ export async function redeemCode(context: Context, claim: Claim): Promise<Issued
   const key = hash('sha256', JSON.stringify([claim.code, claim.appId, claim.redirectUri, claim.verifier]), 'buffer');
   if (!(await codes.peek(context, claim.code)) || !(await beginRedemption(database, key))) {
     const firstSessionId = await markReused(database, key);
-    if (firstSessionId !== undefined) await sessions.end(firstSessionId);
+    if (firstSessionId !== undefined) await revokeSession(context, firstSessionId);
     return undefined;
   }
   const granted = await grant(context, claim);
   const session = granted && (await sessions.find(granted.token));
-  if (session && (await finishRedemption(database, key, session.sessionId)).reused) await sessions.end(session.sessionId);
+  if (session && (await finishRedemption(database, key, session.sessionId)).reused) await revokeSession(context, session.sessionId);
   return granted;
 }
 

@@ -9,6 +9,7 @@ import { revokeAppToken, findApp, findAppToken, type App } from './apps.ts';
 import { createCode } from './codes.ts';
 import { makeAppPermanent } from './outbox.ts';
 import { buildRedirectUrl, parseRequest } from './request.ts';
+import { revokeSession } from '../accounts/revoke-session.ts';
 
 /** Authorizes an app. `query` is the query string of its authorization request. */
 export async function allowApp(
@@ -36,7 +37,7 @@ export async function revokeToken(context: Context, app: App, token: string): Pr
   const session = await context.services.sessions.find(token);
   const holder = session ? session.app : ((await findAppToken(context, token)) ?? app);
   if (holder?.id !== app.id) return false;
-  await (session ? context.services.sessions.end(session.sessionId) : revokeAppToken(context, token));
+  await (session ? revokeSession(context, session.sessionId) : revokeAppToken(context, token));
   return true;
 }
 

@@ -204,6 +204,7 @@ export const typesWithoutRisk: readonly EventType[] = [
   'RoleGiven',
   'RowMigrated',
   'ScheduledPostPublished',
+  'SessionEnded',
   'TagUnfollowed',
   'ThreadUnlocked',
   'UserUnblocked',

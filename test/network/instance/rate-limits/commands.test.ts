@@ -73,6 +73,7 @@ test.each([
       'DeleteSuspendedAccount',
       'DeleteUneditedPost',
       'DetachReply',
+      'EndSession',
       'EndSessions',
       'ExpirePost',
       'FailScheduledPost',

@@ -9,6 +9,7 @@ import { fail, toResult, type Failure, type Result } from '../../../model/result
 import { loginFailureCode } from '../../registration/applicants.ts';
 import { checkPassword, checkPasswordByEmail } from '../check-password.ts';
 import { completeLogin, type SessionResult } from '../open-session.ts';
+import { revokeSession } from '../revoke-session.ts';
 
 interface LoginInput {
   readonly handle: string;
@@ -39,10 +40,11 @@ export async function login(context: Context, input: LoginInput): Promise<Sessio
   return completeLogin(context, credentials);
 }
 
-export async function logout({ session, services, hasServerKey }: Context): Promise<Result> {
+export async function logout(context: Context): Promise<Result> {
+  const { session, hasServerKey } = context;
   if (session === null) throw apiError('UNAUTHENTICATED');
   if (hasServerKey) throw badUserInput("A server key has no session to end. To revoke the user's tokens, call logoutEverywhere.");
-  await services.sessions.end(session.sessionId);
+  await revokeSession(context, session.sessionId);
   return { ok: true };
 }
 
@@ -58,10 +60,9 @@ export function listSessions(context: Context): Promise<readonly SessionSummary[
 }
 
 export async function endSession(context: Context, id: string): Promise<Result> {
-  const { sessions: all } = context.services;
-  const own = await all.list(viewerOf(context));
+  const own = await listSessions(context);
   // An expired session and another user's session are both ignored.
-  if (own.some(({ sessionId }) => sessionId === id)) await all.end(id);
+  if (own.some(({ sessionId }) => sessionId === id)) await revokeSession(context, id);
   return { ok: true };
 }
 
