@@ -133,9 +133,7 @@ test('giving up the lost end of a log in JetStream undoes neither a block nor an
 
   await run(1, original, 'backup', at('damaged.tar.gz'));
   await run(0, single, 'restore', at('damaged.tar.gz'));
-  const repair = ['log', 'repair', '--from', at('sound.tar.gz')];
-  expect(await run(1, single, ...repair)).toContain('--original-database');
-  await run(0, single, ...repair, '--original-database', original.DATABASE_URL, '--give-up');
+  await run(0, single, 'log', 'repair', '--from', at('sound.tar.gz'), '--give-up');
   const events = await eventsIn(at('data'));
   expect(events.map(({ type }) => type)).toEqual(expect.arrayContaining(['UserBlocked', 'PostDeleted', 'SiteRewound']));
   expect(JSON.stringify(events)).not.toContain('Zugzwang');

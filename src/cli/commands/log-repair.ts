@@ -21,7 +21,7 @@ export const spec: CommandSpec = {
     },
     'original-database': {
       placeholder: 'URL',
-      description: "for a restored backup of a damaged log: the original site's PostgreSQL database, which is only read",
+      description: "for a restored backup of a damaged log that has no read models: the original site's PostgreSQL database",
     },
     'give-up': { description: 'replace the commits that no backup has with placeholders; this cannot be undone' },
     'dry-run': { description: 'change nothing, but show what would be repaired or given up' },

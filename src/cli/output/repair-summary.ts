@@ -19,12 +19,12 @@ const precautionTexts: Partial<Record<EventType, string>> = {
 };
 
 const withoutOriginalDatabase =
-  'Warning: a restored log has no database, so giving up commits can undo deletions, erasures and blocks. If the original site still exists, repair that instead or, for a cluster, repair a fresh restore with --original-database.';
+  'Warning: the restored backup has no usable read models, so giving up commits can undo deletions and blocks. If the original site still exists, repair that instead or, for a cluster, repair a fresh restore with --original-database.';
 
 export function describeRepair(report: RepairReport): string[] {
   const { total, backups, corrected, withheld, isEndInDoubt, isEndUnknown, loss, databaseFailure, isRepaired } = report;
   const end = isEndUnknown
-    ? `The end of the log is lost, and no database shows how long it was: set DATABASE_URL if the site has one. Commit ${total} stands for everything after ${new Date(loss!.commits.at(-1)!.time).toISOString()}. Giving it up undoes all of that as a restore does, including deletions, erasures and blocks.`
+    ? `The end of the log is lost, and no database shows how long it was: set DATABASE_URL if the site has one. Commit ${total} stands for everything after ${new Date(loss!.commits.at(-1)!.time).toISOString()}. Giving it up undoes all of that as a restore does, including deletions and blocks.`
     : `The end of the log was damaged. There is no trace of a commit after number ${total}.`;
   const damaged = backups.reduce((sum, { taken }) => sum + taken.length, corrected.length - withheld.length + (loss?.commits.length ?? 0));
   return [

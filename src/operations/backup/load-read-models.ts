@@ -1,20 +1,18 @@
 import { join } from 'node:path';
-import type { EventLog } from '../../events/event-log.ts';
 import type { LogId } from '../../events/ids.ts';
 import type { Clock } from '../../platform/clock.ts';
-import { loadFromSnapshot } from '../../projections/initial-load/from-snapshot.ts';
+import { loadRows } from '../../projections/initial-load/from-snapshot.ts';
 import { DatabaseUnavailable, type Database } from '../../projections/postgres/database.ts';
 import { isRequired, type Projection } from '../../projections/projection.ts';
 import { ensureLive, type Checkpoint } from '../../projections/runner/checkpoints.ts';
-import { snapshotFolder } from '../../projections/snapshot/format.ts';
+import { snapshotFolder, type SnapshotHeader } from '../../projections/snapshot/format.ts';
 import type { OperationContext } from '../runtime/context.ts';
-import { assignReadModels, type CheckedSnapshots } from './saved-read-models.ts';
+import type { CheckedSnapshots } from './saved-read-models.ts';
 
 interface LoadPorts {
   readonly database: Database;
   readonly projections: readonly Projection[];
-  /** The log in the backup, and the id that it has in the cluster. */
-  readonly log: EventLog;
+  /** The id that the backup's log has in the cluster. */
   readonly logId: LogId;
   readonly clock: Clock;
   readonly operation: OperationContext;
@@ -28,13 +26,12 @@ interface LoadPorts {
 export async function loadReadModels(unpacked: string, snapshots: CheckedSnapshots, ports: LoadPorts): Promise<CheckedSnapshots> {
   const { database, projections, logId, operation } = ports;
   for (const projection of projections.filter(isRequired)) await ensureLive(database, projection, logId);
-  await assignReadModels(unpacked, snapshots, logId);
   const [usable, skipped] = [new Map(snapshots.usable), [...snapshots.skipped]];
-  for (const name of snapshots.usable.keys()) {
+  for (const [name, header] of snapshots.usable) {
     try {
       const projection = projections.find((each) => each.name === name);
       if (projection === undefined) throw new Error('STARLING_EXTENSION is not set');
-      await load(join(unpacked, snapshotFolder), projection, ports);
+      await loadReadModel(join(unpacked, snapshotFolder), header, projection, ports);
     } catch (cause) {
       operation.signal.throwIfAborted();
       if (cause instanceof DatabaseUnavailable) throw cause;
@@ -45,7 +42,13 @@ export async function loadReadModels(unpacked: string, snapshots: CheckedSnapsho
   return { usable, skipped };
 }
 
-async function load(folder: string, projection: Projection, { database, log, logId, clock, operation }: LoadPorts): Promise<void> {
+/** Creates a read model in a database that no node uses, and fills it from a snapshot that has been checked. */
+export async function loadReadModel(
+  folder: string,
+  header: SnapshotHeader,
+  projection: Projection,
+  { database, logId, clock, operation }: Omit<LoadPorts, 'projections'>,
+): Promise<void> {
   await ensureLive(database, projection, logId);
   // No node is running, so the schema is claimed without a lease. An interrupted restore may have filled it already.
   const [claimed] = await database.query<Checkpoint>({
@@ -53,10 +56,10 @@ async function load(folder: string, projection: Projection, { database, log, log
     values: [projection.schema],
   });
   if (claimed === undefined) return;
-  await loadFromSnapshot(folder, {
+  await loadRows(folder, header, {
     projection,
     epoch: claimed.epoch,
-    log: { ...log, id: logId, commitAt: (position) => log.commitAt({ ...position, logId: log.id }) },
+    log: { id: logId },
     database,
     clock,
     signal: operation.signal,

@@ -132,7 +132,6 @@ async function restoreState(unpacked: UnpackedBackup, log: EventLog, copy: LogIm
   const loaded = await loadReadModels(folder, unpacked.snapshots, {
     database,
     projections,
-    log,
     logId: copy.id,
     clock: ports.clock,
     operation,

@@ -8,6 +8,7 @@ import {
   headerFile,
   listSnapshots,
   readHeader,
+  readHeaderOfLog,
   removeSnapshot,
   rowsFile,
   snapshotFolder,
@@ -22,8 +23,8 @@ import type { Damage } from '../../platform/damage.ts';
 import { damageOf } from '../../network/instance/damage/damage.ts';
 import { locateDamage } from '../../network/instance/damage/record.ts';
 
-// Snapshots of the read models only save time, so a problem with one never stops a backup or a restore. A restore leaves them in the data
-// directory, and the first start loads them.
+// Snapshots of the read models save time, and tell the repair of a damaged log what it has lost. A problem with one never stops a backup or
+// a restore. A restore leaves them in the data directory, and the first start loads them.
 
 export interface SkippedSnapshot {
   readonly name: ProjectionName;
@@ -92,7 +93,12 @@ export interface CheckedSnapshots {
  * Removes the unpacked snapshots that are damaged or foreign. The manifest has the checksums of both the log file and the snapshots, which
  * ties them to one edition of the log. Only the first start can check the table definitions, because they depend on its extension.
  */
-export async function checkReadModels(unpacked: string, manifest: Manifest, log: EventLog): Promise<CheckedSnapshots> {
+export async function checkReadModels(
+  unpacked: string,
+  manifest: Manifest,
+  log: EventLog,
+  isLogDamaged: boolean,
+): Promise<CheckedSnapshots> {
   const folder = join(unpacked, snapshotFolder);
   const listed = [manifest.readModels ?? []].flat().filter((name) => snapshotEntries(name).every(isSnapshotEntry));
   const usable = new Map<ProjectionName, SnapshotHeader>();
@@ -102,7 +108,7 @@ export async function checkReadModels(unpacked: string, manifest: Manifest, log:
       if (!listed.includes(name)) throw new Error('it is not in the manifest');
       const problem = await findFileProblem(unpacked, manifest, snapshotEntries(name));
       if (problem !== undefined) throw new Error(problem);
-      usable.set(name, await readHeader(folder, name, log));
+      usable.set(name, await (isLogDamaged ? readHeaderOfLog(folder, name, log.id) : readHeader(folder, name, log)));
     } catch (cause) {
       await removeSnapshot(folder, name);
       skipped.push({ name, reason: (cause as Error).message });

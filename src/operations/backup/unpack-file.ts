@@ -10,6 +10,7 @@ import { isImageEntry, verifyImages } from './saved-images.ts';
 import { checkReadModels, isSnapshotEntry, type CheckedSnapshots } from './saved-read-models.ts';
 import { savedSessionsName } from './saved-sessions.ts';
 import { unpack } from './unpack.ts';
+import { hasLostCommits } from './describe-copy.ts';
 
 export interface UnpackedBackup {
   readonly manifest: Manifest;
@@ -53,10 +54,14 @@ export async function unpackFile(
   const manifest = await verifyManifest(folder, [logFileName, savedSessionsName]);
   if (manifest.pictures) await verifyImages(folder);
   await ensureSoundIndex({ eventTypes, directory: folder, signal: operation?.signal });
+  const isLogDamaged = await hasLostCommits(folder, manifest);
   const log = await openLmdbLog({ eventTypes, directory: folder, readOnly: true, random: systemRandom, logger });
   try {
     if (log.id !== manifest.logId || log.commitCount !== manifest.commits) throw damagedBackupError('the log does not match the manifest');
-    return { manifest, snapshots: await checkReadModels(folder, withoutReadModels ? { ...manifest, readModels: [] } : manifest, log) };
+    return {
+      manifest,
+      snapshots: await checkReadModels(folder, withoutReadModels ? { ...manifest, readModels: [] } : manifest, log, isLogDamaged),
+    };
   } finally {
     await log.close();
   }

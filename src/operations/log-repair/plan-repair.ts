@@ -14,8 +14,7 @@ import { repeatErasures } from './repeat-erasures.ts';
 import { findSharedEnd } from './shared-history.ts';
 import { encodeStored } from '../../events/lmdb/format.ts';
 import { eventTypes } from '../../network/events.ts';
-import { erasureStreams } from '../../network/instance/erasure/events.ts';
-import { findPossiblyErased } from './give-up/possibly-erased.ts';
+import { findPossiblyErased, mayRecordErasure } from './give-up/possibly-erased.ts';
 
 export interface RepairSources {
   readonly damaged: DamagedLog;
@@ -78,7 +77,7 @@ export async function planRepair(sources: RepairSources, operation: OperationCon
   let { commits, loss } = isComplete ? { commits: found, loss: undefined } : await giveUp(evidence, operation);
 
   const offered = joined.backups.flatMap((backup) => backup.taken);
-  const withheld = findPossiblyErased(offered, loss?.commits ?? [], found, joined.gaps);
+  const withheld = findPossiblyErased(offered, loss?.commits ?? [], found, joined.gaps, isEndUnknown);
   if (withheld.size > 0) {
     const at = (number: number) => (withheld.has(number) ? undefined : found.at(number));
     const remainsOf = (number: number) => (withheld.has(number) ? encodeStored(found.at(number)!, eventTypes) : damaged.remainsOf(number));
@@ -86,7 +85,7 @@ export async function planRepair(sources: RepairSources, operation: OperationCon
   }
 
   const taken = offered.filter((number) => !withheld.has(number));
-  const hasLostErasure = loss?.types.has('ErasureStarted') || loss?.commits.some(({ stream }) => stream === erasureStreams.ErasureStarted);
+  const hasLostErasure = loss?.types.has('ErasureStarted') || loss?.commits.some(mayRecordErasure);
   const lostErasure = hasLostErasure ? { cutoff: commits.last, deletedBy: Infinity, now } : undefined;
   return {
     commits: await repeatErasures({ commits, log: asLog(commits, descriptor), sound: damaged, taken, readModels, lostErasure }, operation),

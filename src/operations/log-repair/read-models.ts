@@ -14,6 +14,9 @@ import { statisticsProjection } from '../../projections/statistics/projection.ts
 import { readDatabaseLogId } from '../log-copy/table-snapshot.ts';
 import type { RecoveryContext } from '../recover/context.ts';
 import { OperationFailed } from '../runtime/operation-failed.ts';
+import { listSnapshots, readHeaderOfLog, snapshotFolder } from '../../projections/snapshot/format.ts';
+import { loadReadModel } from '../backup/load-read-models.ts';
+import { scratchDatabase } from '../verify/open-system.ts';
 
 /** The read models applied most commits before they were damaged, so they know things that the log has lost. */
 export interface ReadModels {
@@ -46,6 +49,32 @@ export async function openReadModels(directory: DataDirectory, context: Recovery
 
   const target = config.databaseUrl === undefined ? await startEmbedded() : { url: config.databaseUrl };
   return target && connect(target, context);
+}
+
+/** A restored log has no database yet, but its backup has left snapshots of the original's. Returns undefined if it has not. */
+export async function openSavedReadModels(
+  directory: DataDirectory,
+  logId: LogId,
+  context: RecoveryContext,
+): Promise<ReadModels | undefined> {
+  const { ports, operation, stack } = context;
+  const folder = directory.inside(snapshotFolder);
+  const saved = await listSnapshots(folder);
+  if (!saved.includes(networkProjection.name)) return undefined;
+  const database = await scratchDatabase(ports, stack);
+  for (const projection of [networkProjection, statisticsProjection].filter(({ name }) => saved.includes(name))) {
+    const header = await readHeaderOfLog(folder, projection.name, logId);
+    // Another release has made the backup.
+    if (header.version !== projection.version) return undefined;
+    await loadReadModel(folder, header, projection, { database, logId, clock: ports.clock, operation }).catch((cause: Error) => {
+      operation.signal.throwIfAborted();
+      const advice = 'fix that, or name the original database with --original-database, or restore again with --without-read-models';
+      throw new OperationFailed('LOG_UNREPAIRABLE', `the backup's read models cannot be loaded in TMPDIR (${cause.message}): ${advice}`, {
+        cause,
+      });
+    });
+  }
+  return findReadModels(database);
 }
 
 /** @throws {OperationFailed} unless the database belongs to the log that `originalId` names. */

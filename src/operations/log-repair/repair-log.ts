@@ -14,7 +14,7 @@ import { OperationFailed } from '../runtime/operation-failed.ts';
 import { openDamagedLog } from './damaged-log.ts';
 import { openBackups } from './open-backups.ts';
 import { planRepair, type RepairFindings } from './plan-repair.ts';
-import { openOriginalReadModels, openReadModels, type ReadModels } from './read-models.ts';
+import { openOriginalReadModels, openReadModels, openSavedReadModels, type ReadModels } from './read-models.ts';
 import { createFolder, replaceLogFile, requireSpaceForCopy, scratchFolder, writeVerified } from './replace-file.ts';
 import { readBackupLocation } from '../../network/instance/continuous-backup/table.ts';
 import { exists } from '../../platform/disk/exists.ts';
@@ -22,6 +22,7 @@ import { renewalMarkerOf } from '../continuous-backup/write/source.ts';
 import { readOriginalId, recordPendingRewind } from '../backup/pending-rewind.ts';
 import { openLmdbLog } from '../../events/lmdb/log.ts';
 import { eventTypes } from '../../network/events.ts';
+import { snapshotFolder } from '../../projections/snapshot/format.ts';
 
 // A repair writes a whole new log beside the damaged one, reads it back, and renames it into place. It never resumes, and can be repeated.
 
@@ -29,7 +30,7 @@ export interface RepairRequest {
   readonly from: readonly (string | StoreAddress)[];
   readonly isDryRun: boolean;
   readonly mayGiveUp: boolean;
-  /** The URL of the database of the site whose damaged backup was restored here. */
+  /** The URL of the database of the site whose damaged backup was restored here, if that has no snapshots of its read models. */
   readonly originalDatabase?: string | undefined;
 }
 
@@ -37,7 +38,7 @@ export interface RepairReport extends RepairFindings {
   readonly isRepaired: boolean;
   /** Why the read models could not be consulted. */
   readonly databaseFailure: string | undefined;
-  /** True for a restored log that was not compared with the database of its original. */
+  /** True for a restored log that was not compared with the read models of its original. */
   readonly lacksOriginalDatabase: boolean;
 }
 
@@ -77,12 +78,15 @@ async function repair({ from, isDryRun, mayGiveUp, originalDatabase }: RepairReq
   const original = originalDatabase === undefined ? undefined : await openOriginalReadModels(originalDatabase, originalId, context);
   let databaseFailure: string | undefined;
   // The same disk may have damaged the database, which cannot be rebuilt until the log is sound.
-  const readModels = original ?? (await openReadModels(directory, context).catch((error: Error) => void (databaseFailure = error.message)));
+  const own = original
+    ? undefined
+    : await openReadModels(directory, context).catch((error: Error) => void (databaseFailure = error.message));
   const damaged = await openDamagedLog(folder, operation.signal);
   stack.push('damaged log', damaged.close);
   const storedId = damaged.descriptor?.id;
-  if (!original && readModels && storedId && !isAlike(storedId, readModels.logId))
-    await assertDatabaseMatchesLog(readModels.database, storedId);
+  if (own && storedId && !isAlike(storedId, own.logId)) await assertDatabaseMatchesLog(own.database, storedId);
+  const isRestored = originalId !== undefined && storedId !== undefined;
+  const readModels = original ?? own ?? (isRestored ? await openSavedReadModels(directory, storedId, context) : undefined);
 
   const locations = from.length > 0 ? from : await findRecordedBackup(readModels);
   const sources = {
@@ -98,7 +102,12 @@ async function repair({ from, isDryRun, mayGiveUp, originalDatabase }: RepairReq
       'LOG_UNREPAIRABLE',
       `commits may be lost, and the database, which knows about them, cannot be opened (${databaseFailure}). Make it available, or replace it with an empty one. Nothing was changed`,
     );
-  const report = { ...findings, databaseFailure, lacksOriginalDatabase: originalId !== undefined && !original };
+  if (findings.isEndUnknown && findings.backups.some(({ taken }) => taken.some((number) => number >= damaged.last)))
+    throw new OperationFailed(
+      'LOG_UNREPAIRABLE',
+      'nothing shows how the event log ended, so a repair could revive what was deleted or erased after the backup. If the site has a database, set DATABASE_URL. Otherwise, go back to your newest backup with "starling restore". Nothing was changed',
+    );
+  const report = { ...findings, databaseFailure, lacksOriginalDatabase: originalId !== undefined && !readModels };
   if (isDryRun || (findings.loss && !mayGiveUp)) return { ...report, isRepaired: false };
 
   await requireSpaceForCopy(folder);
@@ -110,6 +119,8 @@ async function repair({ from, isDryRun, mayGiveUp, originalDatabase }: RepairReq
     for (const path of [directory.path, folder]) await syncPath(path);
   }
   await replaceLogFile(folder, scratch);
+  // They have rows of the commits that were given up.
+  if (findings.loss) await rm(directory.inside(snapshotFolder), { recursive: true, force: true });
   await noteLogRepaired(directory.path, ports.clock);
   if (originalId !== undefined) {
     const log = await openLmdbLog({ eventTypes, directory: folder, ...ports });

@@ -41,7 +41,7 @@ export async function openSystem(config: Config, ports: LogPorts, stack: Shutdow
 const cleanupScript = 'read -r _; [ -d "$1" ] || exit; kill -QUIT "$(head -n 1 "$2")"; sleep 1; rm -rf "$1"';
 
 /** An empty PostgreSQL that lives as long as this process. */
-async function scratchDatabase(ports: LogPorts, stack: ShutdownStack): Promise<Database> {
+export async function scratchDatabase(ports: LogPorts, stack: ShutdownStack): Promise<Database> {
   const directory = await openTemporaryDirectory();
   stack.push('scratch directory', () => directory.release());
   const folder = directory.inside(postgresFolder);

@@ -34,6 +34,9 @@ export interface LoadContext {
   readonly report: (progress: LoadProgress) => void;
 }
 
+/** Building the tables does not read the log. */
+export type BuildContext = Omit<LoadContext, 'log'> & { readonly log: Pick<EventLog, 'id'> };
+
 /** A crash or failover can lose committed parts of a load. It also empties this unlogged table. */
 const crashMarker = '_crash_marker';
 
@@ -43,7 +46,7 @@ const crashMarker = '_crash_marker';
  * @throws {ReplayRunning}
  * @throws {DatabaseUnavailable}
  */
-export async function buildInShadow(context: LoadContext, fill: (database: Database, held: SchemaWriter) => Promise<void>): Promise<void> {
+export async function buildInShadow(context: BuildContext, fill: (database: Database, held: SchemaWriter) => Promise<void>): Promise<void> {
   const { projection, epoch, database, signal } = context;
   const held: SchemaWriter = { schema: `${projection.schema}_shadow`, epoch, place: null };
   const whileClaimed = (schema: string, work: (db: Queryable) => Promise<void>): Promise<void> =>
@@ -63,7 +66,7 @@ export async function buildInShadow(context: LoadContext, fill: (database: Datab
   }
 }
 
-async function createOwnShadow(db: Queryable, { schema, epoch }: SchemaWriter, { projection, log }: LoadContext): Promise<void> {
+async function createOwnShadow(db: Queryable, { schema, epoch }: SchemaWriter, { projection, log }: BuildContext): Promise<void> {
   const replays = await db.query({
     text: `select from starling.checkpoints where projection = $1 and epoch = 0 and ${isReplayLockedSql}`,
     values: [schema],
@@ -76,7 +79,7 @@ async function createOwnShadow(db: Queryable, { schema, epoch }: SchemaWriter, {
   await db.query({ text: 'update starling.checkpoints set epoch = $2 where projection = $1', values: [schema, epoch] });
 }
 
-async function replaceLive(db: Queryable, held: SchemaWriter, { projection, epoch, clock }: LoadContext): Promise<void> {
+async function replaceLive(db: Queryable, held: SchemaWriter, { projection, epoch, clock }: BuildContext): Promise<void> {
   const { schema } = projection;
   const marker = `${held.schema}.${crashMarker}`;
   if ((await db.query({ text: `table ${marker}` })).length === 0)

@@ -3,8 +3,8 @@ import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { finishSettingsSql, postponedKeySql } from '../replay/shadow.ts';
-import { hashDefinition, readHeader, rowsFile, type SavedTable } from '../snapshot/format.ts';
-import { buildInShadow, type LoadContext } from './build.ts';
+import { hashDefinition, readHeader, rowsFile, type SavedTable, type SnapshotHeader } from '../snapshot/format.ts';
+import { buildInShadow, type BuildContext, type LoadContext } from './build.ts';
 import { inSchema } from '../tables/table-sql.ts';
 
 /**
@@ -12,8 +12,12 @@ import { inSchema } from '../tables/table-sql.ts';
  * @throws if the snapshot is damaged or does not match. The read model is then unchanged.
  */
 export async function loadFromSnapshot(folder: string, context: LoadContext): Promise<void> {
+  await loadRows(folder, await readHeader(folder, context.projection.name, context.log), context);
+}
+
+/** Like `loadFromSnapshot`, but does not compare the snapshot with the log. */
+export async function loadRows(folder: string, header: SnapshotHeader, context: BuildContext): Promise<void> {
   const { name, schema, version, tables } = context.projection;
-  const header = await readHeader(folder, name, context.log);
   if (header.schema !== schema || header.version !== version) throw new Error('it was saved by a different version of the read model');
   if (namesOf(header.tables) !== namesOf(tables)) throw new Error('it has different tables');
   const path = join(folder, rowsFile(name));

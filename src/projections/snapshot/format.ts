@@ -43,21 +43,29 @@ export function writeHeader(folder: string, name: ProjectionName, header: Snapsh
 
 /** @throws if the header is damaged, or the snapshot was not built from this log. */
 export async function readHeader(folder: string, name: ProjectionName, log: EventLog): Promise<SnapshotHeader> {
+  const header = await readHeaderOfLog(folder, name, log.id);
+  if (header.lastCommit !== (await identifyCommit(log, header.place))) throw new Error('the event log has a different history');
+  return header;
+}
+
+/** Like `readHeader`, for a damaged log, which may have lost the commit at the checkpoint. */
+export async function readHeaderOfLog(folder: string, name: ProjectionName, logId: string): Promise<SnapshotHeader> {
   const header = await readFile(join(folder, headerFile(name)), 'utf8')
     .then((text) => JSON.parse(text) as SnapshotHeader | null)
     .catch(() => null);
   if (typeof header?.place !== 'string' || !/^\d{1,18}$/.test(header.place) || !Array.isArray(header.tables))
     throw new Error(`${headerFile(name)} cannot be read`);
-  if (header.logId !== log.id) throw new Error('it belongs to a different event log');
-  if (header.lastCommit !== (await identifyCommit(log, header.place))) throw new Error('the event log has a different history');
+  if (header.logId !== logId) throw new Error('it belongs to a different event log');
   return header;
 }
 
-/** @throws if no commit of the log ends at `place`. */
+export class CheckpointNotInLog extends Error {}
+
+/** @throws {CheckpointNotInLog} if no commit of the log ends at `place`. */
 export async function identifyCommit(log: EventLog, place: string): Promise<string> {
   const position = unpackPosition(log.id, place);
   const commit = await log.commitAt(position);
-  if (commit?.events.length !== position.index + 1) throw new Error('its checkpoint is not in the event log');
+  if (commit?.events.length !== position.index + 1) throw new CheckpointNotInLog('its checkpoint is not in the event log');
   return `${commit.stream} ${commit.firstVersion} ${commit.time}`;
 }
 

@@ -1,13 +1,13 @@
 import { createHash } from 'node:crypto';
 import { mkdir, open, type FileHandle } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { EventLog } from '../../events/event-log.ts';
+import { LogCorrupt, type EventLog } from '../../events/event-log.ts';
 import type { PauseIfDue } from '../../platform/throttle.ts';
 import type { Database, Queryable } from '../postgres/database.ts';
 import type { Projection, SchemaName, TableSql } from '../projection.ts';
 import { postponeSwaps } from '../replay/swap.ts';
 import { findCheckpoint } from '../runner/checkpoints.ts';
-import { hashDefinition, identifyCommit, rowsFile, writeHeader, type SavedTable } from './format.ts';
+import { CheckpointNotInLog, hashDefinition, identifyCommit, rowsFile, writeHeader, type SavedTable } from './format.ts';
 
 /** What a snapshot needs to know about a projection. It contains no code, so it can be sent to another process. */
 export type ReadModelDefinition = Pick<Projection, 'name' | 'schema' | 'version' | 'tables'>;
@@ -32,7 +32,10 @@ export async function saveSnapshot(folder: string, projection: ReadModelDefiniti
     await db.query({ text: `lock table ${projection.tables.map((table) => `${schema}.${table.name}`).join(', ')} in access share mode` });
     if (await wasSwapped(db, schema)) return 'swapped';
 
-    const lastCommit = await identifyCommit(log, place);
+    // If the log has lost that commit, no node loads the snapshot, but it tells a repair what was lost.
+    const lastCommit = await identifyCommit(log, place).catch((error: unknown) =>
+      error instanceof LogCorrupt || error instanceof CheckpointNotInLog ? 'lost' : Promise.reject(error),
+    );
     const tables: SavedTable[] = [];
     await mkdir(folder, { recursive: true, mode: 0o700 });
     const file = await open(join(folder, rowsFile(name)), 'wx', 0o600);

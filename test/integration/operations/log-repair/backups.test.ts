@@ -56,9 +56,9 @@ test('the remains of a commit expose a diverged backup that ends with it', async
 test('joins backups that are damaged in different places, and restores a lost end and a damaged namespace', async () => {
   const history = await historyOf('abcdef');
   const cut = without({ ...history, namespace: newNamespace(systemRandom), commits: history.commits.slice(0, 5) }, 2, 3);
-  const { commits, descriptor, isEndUnknown } = await repair({ ...cut, isEndCertain: false }, [without(history, 2), without(history, 3)]);
-  expect({ ...descriptor, commits: commits.slice(0, history.commits.length) }).toEqual(history);
-  expect(isEndUnknown).toBe(true);
+  const readModels = { logId: history.id, last: history.commits.length } as never;
+  const { commits, descriptor } = await repair({ ...cut, isEndCertain: false }, [without(history, 2), without(history, 3)], readModels);
+  expect({ ...descriptor, commits }).toEqual(history);
 });
 
 test('corrects any single flipped bit, and never two', async () => {

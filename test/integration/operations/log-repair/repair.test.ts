@@ -126,12 +126,31 @@ test('does not fill an empty file from the backup of another site, even without 
   expect(await run('log', 'repair', '--data', data, '--from', site.backup)).toMatchObject(refused);
 });
 
-test('without a database, an old backup replaces an empty file only on request, and the site is then closed', async () => {
+test('without a database, an old backup never replaces an empty file, because it may have erased content', async () => {
   const { data, file } = await copySite();
   await truncate(file);
   await rm(join(data, 'postgres'), { recursive: true });
-  const refused = { exitCode: 1, output: expect.stringMatching(/end of the log is lost[^]*members-only[^]*Nothing was changed/) };
-  expect(await run('log', 'repair', '--data', data, '--from', site.backup)).toMatchObject(refused);
+  const refused = { exitCode: 1, output: expect.stringMatching(/nothing shows how the event log ended.*"starling restore"/) };
+  expect(await run('log', 'repair', '--data', data, '--from', site.backup, '--give-up')).toMatchObject(refused);
+  expect((await stat(file)).size).toBe(0);
+});
+
+test('a post is not taken from a backup if nothing shows how the log ended', async () => {
+  const damaged = { ...without(site.history, numberOf('PostCreated')), isEndCertain: false };
+  const backup = without({ ...site.history, commits: site.history.commits.slice(0, numberOf('PostDeleted') - 1) });
+  expect(await repair(damaged, [backup])).toMatchObject({ withheld: [numberOf('PostCreated')] });
+});
+
+test('the backup of a damaged log has what the database knows, so giving up commits after its restore keeps a deletion', async () => {
+  const { data, file } = await copySite();
+  await leaveGap(file, numberOf('PostDeleted'), numberOf('UserBlocked'));
+  const [damaged, restored] = [join(data, '../damaged.tar.gz'), join(data, '../restored')];
+  expect(await run('backup', damaged, '--data', data)).toMatchObject({ exitCode: 1 });
+  expect(await run('restore', damaged, '--data', restored)).toMatchObject({ exitCode: 0 });
+  expect(await run('log', 'repair', '--data', restored, '--give-up')).toMatchObject({ exitCode: 0 });
+  const { events } = await readWholeLog(restored);
+  expect(events('PostDeleted')).toContainEqual(site.history.events('PostDeleted')[0]);
+  expect(events('UserBlocked')).toEqual(site.history.events('UserBlocked'));
 });
 
 test('a post is not taken from a backup if an unknown commit may have deleted it before an erasure', async () => {
