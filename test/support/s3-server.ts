@@ -64,6 +64,13 @@ export async function startS3Server() {
       await client.fetch(`http://${bucket}/first`, { method: 'DELETE' });
       return `http://${accessKey}:${encodeURIComponent(secretKey)}@${bucket}`;
     },
+    /** Sends a request with all permissions. `bucket` is a result of `createBucket`. */
+    async request(bucket: string, path: string, init: RequestInit = {}): Promise<string> {
+      const response = await client.fetch(`http://${host}${new URL(bucket).pathname}${path}`, init);
+      const text = await response.text();
+      if (!response.ok) throw new Error(`${response.status} ${text}`);
+      return text;
+    },
     signal: (signal: 'SIGSTOP' | 'SIGCONT') => running.child.kill(signal),
     kill,
     startAgain: () => void (running = launch()),

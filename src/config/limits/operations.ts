@@ -90,6 +90,12 @@ export const operationsLimits = {
   backupRenewalMs: 24 * 3_600_000,
   /** How often the location is checked for missing and expired files. */
   backupUpkeepIntervalMs: 3_600_000,
+  /** Days within which every media file in a continuous backup is compared with its checksum. S3 providers charge for the downloads. */
+  backupMediaCheckDays: 30,
+  /** Media that are compared each day at least, so that a small site finds damage sooner. */
+  backupMediaCheckBytesMin: 256 * 1024 * 1024,
+  /** Damaged copies without a sound original that `starling status` names. */
+  backupDamagedMediaListedMax: 20,
   /** Size of each part of a full backup. A dropped connection repeats only one part. */
   backupPartBytesMax: 32 * 1024 * 1024,
   /** Images that are remembered for copying. Beyond that, the whole media store is compared with the backup instead. */

@@ -23,6 +23,11 @@ export interface MediaStore {
    */
   delete(key: MediaKey): Promise<void>;
   /**
+   * Erases what a bucket with versioning still keeps of the deleted or replaced files that `isWanted` accepts.
+   * @throws {MediaStoreUnavailable} if any of it may remain.
+   */
+  eraseOldVersions?(isWanted: (key: MediaKey) => Promise<boolean>): Promise<void>;
+  /**
    * All files, in any order.
    * @throws {MediaStoreUnavailable}
    */

@@ -3,13 +3,16 @@ import type { Bucket } from '../../config/addresses/media-store.ts';
 import type { Clock } from '../../platform/clock.ts';
 import { fileExtensions, type ByteRange, type LongOperation, type OpenedFile, type StoredFile } from './media-store.ts';
 import { createS3Client, elementText, readText, S3Failure, type S3Request, type S3Response } from './s3-client.ts';
+import { deleteObject, isRefusal, leftMarker, openS3Versions } from './s3-versions.ts';
 
 /** The objects below a bucket's prefix. Keys must not need escaping. Every method can throw `S3Failure`. */
 export interface S3Objects {
   put(key: string, request: Omit<S3Request, 'method'>): Promise<void>;
   get(key: string): Promise<StoredFile | undefined>;
   open(key: string): Promise<OpenedFile | undefined>;
+  /** Also erases its old versions, if the bucket allows that. Only `eraseOldVersions` reports that it does not. */
   delete(key: string): Promise<void>;
+  eraseOldVersions(isWanted: (key: string) => Promise<boolean>): Promise<void>;
   list(start?: string): AsyncIterable<{ readonly key: string; readonly bytes: number }>;
   /** The distinct first segments of the keys that contain a slash. */
   listFolders(): AsyncIterable<string>;
@@ -18,6 +21,7 @@ export interface S3Objects {
 export function openS3Objects(bucket: Bucket, clock: Clock, operation?: LongOperation, keysPerPage = 1_000): S3Objects {
   const { prefix = '' } = bucket;
   const client = createS3Client(bucket, clock, operation);
+  const versions = openS3Versions(client, prefix, keysPerPage);
   const pathOf = (key: string): string => `/${prefix}${key}`;
   const fetchText = (path: string, request?: S3Request) => client.retry(async () => readText(await client.send(path, request)));
 
@@ -87,8 +91,11 @@ export function openS3Objects(bucket: Bucket, clock: Clock, operation?: LongOper
       return { bytes, type: typeOf(response), body: download(key, { start: 0, end: bytes - 1 }, response) };
     },
     async delete(key) {
-      await fetchText(pathOf(key), { method: 'DELETE' }).catch(ignoreMissingKey);
+      const response = await deleteObject(client, pathOf(key));
+      if (leftMarker(response))
+        await versions.eraseOf(key).catch((error: unknown) => (isRefusal(error) ? undefined : Promise.reject(error)));
     },
+    eraseOldVersions: (isWanted) => versions.eraseAll(isWanted),
     async *list(start = '') {
       for await (const page of listPages(start))
         for (const entry of page.split('<Contents>').slice(1))

@@ -22,6 +22,7 @@ export function openS3Store(bucket: Bucket, clock: Clock, operation?: LongOperat
     get: async (key) => objects.get(checkKey(key)),
     open: async (key) => objects.open(checkKey(key)),
     delete: async (key) => objects.delete(checkKey(key)),
+    eraseOldVersions: (isWanted) => objects.eraseOldVersions(async (key) => isMediaKey(key) && isWanted(key)),
     async *list() {
       for await (const { key, bytes } of objects.list()) if (isMediaKey(key)) yield { key, bytes };
     },

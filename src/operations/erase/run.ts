@@ -18,6 +18,7 @@ import { summarize, type ErasureSummary } from './summary.ts';
 import type { ErasureScope } from './plan.ts';
 import { buildSnapshots } from '../snapshots/build.ts';
 import { purgeRemovedPosts } from './removed-posts.ts';
+import { eraseOldVersions } from './cleanup/old-versions.ts';
 
 // An erasure replaces every file that can hold deleted content, while the system keeps serving:
 //   1. Scan the log to find what is due.
@@ -89,6 +90,8 @@ async function runSteps(
   });
   const { images, ...leftovers } = await eraseLeftovers(node, plan, scope, operation);
   const remains = [...leftovers.remains, ...(await scrubDatabase(node, operation)).remains];
+  // This comes last, so that a missing permission keeps nothing else from being erased.
+  await eraseOldVersions(node, operation);
   const summary = await summarize(node, plan, scope, events, options.purged);
   await recordCompletion(node, scope, summary.holds.length);
   const seconds = (node.clock.monotonicMs() - startedMs) / 1000;

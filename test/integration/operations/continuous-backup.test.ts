@@ -1,3 +1,4 @@
+import { hash } from 'node:crypto';
 import { cp, mkdir, readdir, readFile, rm, stat, symlink, truncate, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
@@ -25,6 +26,7 @@ import { readDamage } from '../../../src/network/instance/damage/record.ts';
 import { canMount, fill, mountDisk } from '../../support/small-disk.ts';
 import { saveProgress } from '../../../src/network/instance/continuous-backup/table.ts';
 import { renewalMarkerOf, stagingFolder } from '../../../src/operations/continuous-backup/write/source.ts';
+import { readContinuousBackup } from '../../../src/network/instance/continuous-backup/status.ts';
 
 const { signal } = new AbortController();
 const operation = { signal, report: () => undefined };
@@ -60,7 +62,8 @@ async function newLocation(at?: string) {
       );
       async function round(): Promise<void> {
         await of.caughtUp();
-        for (const task of [writer.commits, writer.media, writer.upkeep, writer.media, writer.state]) await task.run(signal);
+        for (const task of [writer.commits, writer.media, writer.upkeep, writer.media, writer.state, writer.checker])
+          await task.run(signal);
       }
       await round();
       return { ...writer, round };
@@ -115,6 +118,25 @@ test('a continuous backup has the commits, images and sessions from after its fu
   expect(restored).toMatchObject({ sessions: before.sessions + 1, lostCommits: 0, missingImages: 0 });
   expect(restored.images).toContain(`${image.id}.original`);
   expect(await location.files('backup.json')).toHaveLength(1);
+});
+
+test('a session that ended after the state tables were copied stays ended in a restore, and the others stay valid', async () => {
+  const login = 'mutation { login(input: { handle: "ada", password: "correct horse battery" }) { token } }';
+  const logIn = async () => userClient(system.urls[0], 'ada', (await ada.ask(login)).login.token);
+  const [loggedOut, ended] = [await logIn(), await logIn()];
+  const location = await newLocation();
+  const writer = await location.open();
+  await loggedOut.ask('mutation { logout { userErrors { code } } }');
+  await ada.ask(`mutation { endSession(id: "${hash('sha256', ended.token!, 'base64url')}") { userErrors { code } } }`);
+  await writer.commits.run(signal);
+
+  const data = await tempDir('restored');
+  await restoreBackup(await chooseBackup(location.folder, { clock: systemClock }), readConfig({ data }, {}), systemClock);
+  const restored = await start(data);
+  await restored.caughtUp();
+  const viewerOf = ({ token }: UserClient) => userClient(restored.urls[0], 'ada', token).ask('{ viewer { handle } }');
+  for (const client of [loggedOut, ended]) await expect(viewerOf(client)).rejects.toThrow(/UNAUTHENTICATED/);
+  expect(await viewerOf(ada)).toEqual({ viewer: { handle: 'ada' } });
 });
 
 test('an idle site writes only its sign of life, and a restart or a new full backup copies no image again', async () => {
@@ -285,6 +307,31 @@ describe('damage', () => {
     await flipBit(path);
     location.passDays(1 / 24);
     await writer.round();
+    expect(await location.unpack()).toMatchObject({ missingImages: 0 });
+  });
+
+  test('a damaged copy of an image is replaced within a day, and status names one that cannot be', async () => {
+    const [replaceable, lost] = [await postImage(), await postImage()];
+    const location = await newLocation();
+    const writer = await location.open();
+    async function passAndReadStatus(days: number) {
+      location.passDays(days);
+      await writer.round();
+      const progress = { startedAt: 0, ...writer.progress() };
+      await saveProgress(system.services.database, { location: location.folder, holder: 'test', leaseMs: 0, progress });
+      return readContinuousBackup(system.services.database, system.node.log, systemClock);
+    }
+    const original = system.node.directory.inside(`media/files/${lost.id.slice(0, 2)}/${lost.id}.original`);
+    for (const { id } of [replaceable, lost]) await flipBit((await location.files(`${id}.original`))[0]!);
+    await flipBit(original);
+    expect(await location.unpack()).toMatchObject({ missingImages: 2 });
+
+    const status = await passAndReadStatus(1);
+    expect(status!.warnings).toEqual([expect.stringMatching(`damaged copies of media .*\\(${lost.id}.original\\)`)]);
+    expect(status!.notes).toContainEqual(expect.stringContaining('was replaced'));
+    expect(await location.unpack()).toMatchObject({ missingImages: 1 });
+    await flipBit(original);
+    expect(await passAndReadStatus(1 / 24)).toMatchObject({ warnings: [] });
     expect(await location.unpack()).toMatchObject({ missingImages: 0 });
   });
 

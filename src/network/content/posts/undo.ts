@@ -2,9 +2,8 @@ import type { UserId } from '../../../events/ids.ts';
 import type { AnyEvent, History, Withdrawal } from '../../model/declarations/undo-rule.ts';
 import { describedAs } from '../../model/declarations/withdrawal.ts';
 import { rankOf, type RemovalAuthority } from '../removals/authority.ts';
-import type { PostContent } from './events.ts';
 import { isErasedPost } from './redaction.ts';
-import { mentionedHandles } from './details.ts';
+import { mentionedHandles, type PostDetails } from './details.ts';
 
 /** A post of the copy that is not deleted permanently. */
 interface Post {
@@ -43,7 +42,7 @@ function repeat({ kept, hasAccount }: History): (event: AnyEvent) => AnyEvent[] 
 
 function adapt(event: AnyEvent, { version, removedBy }: Post): AnyEvent[] {
   const { type, postId } = event;
-  const content = version as unknown as PostContent;
+  const content = version as AnyEvent & { readonly text: string; readonly details?: PostDetails };
   if (type === 'PostDeleted' || type === 'PostPurged') return [{ ...event, type: removedBy ? 'PostPurged' : 'PostDeleted' }];
   if (type === 'PostRestored') return removedBy ? [event] : [];
   if (type === 'PostRemoved') {

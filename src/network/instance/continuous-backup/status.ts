@@ -2,7 +2,7 @@ import { limits } from '../../../config/limits.ts';
 import type { EventLog } from '../../../events/event-log.ts';
 import type { Clock } from '../../../platform/clock.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
-import type { BackupProgress } from './table.ts';
+import type { BackupProgress, MediaCheck } from './table.ts';
 
 /** Times are in ISO 8601. */
 export interface ContinuousBackupStatus {
@@ -15,7 +15,7 @@ export interface ContinuousBackupStatus {
   readonly fullBackupAt: string | null;
   readonly stateTablesAt: string | null;
   readonly failure: string | null;
-  /** For `starling status`: the failure, or a lag that is too long. */
+  /** For `starling status`: the failure, a lag that is too long, or damage. */
   readonly warnings: readonly string[];
   /** Advice that does not make the system degraded. */
   readonly notes: readonly string[];
@@ -32,7 +32,7 @@ export async function readContinuousBackup(db: Queryable, log: Log, clock: Pick<
   });
   if (row === undefined) return null;
   const { location, progress } = row;
-  const { fullBackupAt, stateTablesAt, failure = null, notes = [] } = progress;
+  const { fullBackupAt, stateTablesAt, failure = null, notes = [], warnings = [], mediaCheck } = progress;
   const [missingSince, now] = [await findOldestMissing(progress, log), clock.now()];
   const lagMs = Math.max(0, now - missingSince);
   const state = fullBackupAt ? `is ${Math.round(lagMs / 1000)} seconds behind` : 'has no full backup yet';
@@ -45,9 +45,21 @@ export async function readContinuousBackup(db: Queryable, log: Log, clock: Pick<
     fullBackupAt: toIso(fullBackupAt),
     stateTablesAt: toIso(stateTablesAt),
     failure,
-    warnings: warning ? [`the continuous backup to ${location} ${warning}`] : [],
-    notes,
+    warnings: [warning, ...warnings, describeDamage(mediaCheck)].flatMap((text) =>
+      text ? `the continuous backup to ${location} ${text}` : [],
+    ),
+    notes: [...notes, ...describeReplacement(mediaCheck, now)],
   };
+}
+
+function describeDamage({ damaged = [] }: Partial<MediaCheck> = {}): string | undefined {
+  const keys = damaged.map(({ key }) => key).join(', ');
+  return keys && `has damaged copies of media whose originals are damaged or missing too (${keys}): run "starling media repair"`;
+}
+
+function describeReplacement({ replacedAt = -Infinity }: Partial<MediaCheck> = {}, now: number): string[] {
+  if (now - replacedAt > limits.backupMediaCheckDays * 24 * 3_600_000) return [];
+  return [`a damaged media file in the continuous backup was replaced at ${toIso(replacedAt)}: check its disk`];
 }
 
 async function findOldestMissing({ startedAt, fullBackupAt, copiedCommit = 0, mediaWaitingSince }: BackupProgress, log: Log) {

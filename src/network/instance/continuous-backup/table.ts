@@ -1,5 +1,6 @@
 import type { StateTableSql } from '../../../projections/migrate-schema.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
+import type { MediaKey } from '../../../media/store/media-store.ts';
 
 /** Has one row while a continuous backup is configured. */
 export const continuousBackupTable: StateTableSql = {
@@ -27,6 +28,18 @@ export interface BackupProgress {
   readonly failure?: string | null;
   /** What the operator should know, although the backup works. */
   readonly notes?: readonly string[];
+  /** What makes the system degraded. Each completes a sentence that begins with "the continuous backup". */
+  readonly warnings?: readonly string[];
+  readonly mediaCheck?: MediaCheck;
+}
+
+/** The comparison of copied media with their checksums, which continues after a restart. */
+export interface MediaCheck {
+  /** The key of the last file that was checked. */
+  readonly after: string;
+  /** The damaged copies that could not be replaced. */
+  readonly damaged: readonly { readonly key: MediaKey; readonly sha256: string; readonly bytes: number; readonly copiedAt: number }[];
+  readonly replacedAt?: number;
 }
 
 interface Report {
@@ -65,4 +78,8 @@ export async function wasOnOtherDisk(db: Queryable, location: string): Promise<b
 
 export async function readBackupLocation(db: Queryable): Promise<string | undefined> {
   return (await db.query<{ location: string }>({ text: 'select location from starling.continuous_backup' }))[0]?.location;
+}
+
+export async function readProgress(db: Queryable): Promise<BackupProgress | undefined> {
+  return (await db.query<{ progress: BackupProgress }>({ text: 'select progress from starling.continuous_backup' }))[0]?.progress;
 }

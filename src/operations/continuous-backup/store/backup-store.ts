@@ -15,6 +15,8 @@ export interface BackupStore {
   listFolders(): AsyncIterable<string>;
   /** Succeeds if the file does not exist. */
   delete(name: string): Promise<void>;
+  /** Erases what a bucket with versioning still keeps of deleted or replaced files. Throws if any of it may remain. */
+  eraseOldVersions?(): Promise<void>;
 }
 
 export interface StreamedContent extends Digest {

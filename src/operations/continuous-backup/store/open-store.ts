@@ -37,5 +37,6 @@ function openBucketStore(bucket: Bucket, options: StoreOptions): BackupStore {
     },
     listFolders: () => objects.listFolders(),
     delete: (name) => objects.delete(name),
+    eraseOldVersions: () => objects.eraseOldVersions(() => Promise.resolve(true)),
   };
 }

@@ -42,5 +42,6 @@ export async function reviewOtherSeries(source: ContinuousSource, claim: Claim, 
 export async function deleteSeries({ store, fullBackups }: SeriesSummary): Promise<void> {
   for (const full of fullBackups) await deleteFullBackup(store, full);
   for (const folder of ['full/', 'commits/', 'state/', 'media/', temporaryFolder]) await deleteAll(store, folder);
+  await store.eraseOldVersions?.();
   await store.delete(recordName);
 }

@@ -34,7 +34,7 @@ export function runWriter(source: ContinuousSource): RunningWriter {
     failures.set(task, reason);
   }
 
-  async function runTasks({ commits, media, state, upkeep }: Writer): Promise<void> {
+  async function runTasks({ commits, media, state, upkeep, checker }: Writer): Promise<void> {
     const ended = new AbortController();
     const { signal } = ended;
     if (stopping.signal.aborted) ended.abort();
@@ -69,6 +69,7 @@ export function runWriter(source: ContinuousSource): RunningWriter {
       ),
       loop('copy the state tables', upkeepIntervalMs, stateMs, () => state.run(closed.signal)).then(() => finish(state)),
       loop('renew the full backup', upkeepIntervalMs, limits.backupUpkeepIntervalMs, () => upkeep.run(signal)),
+      loop('check the copied media', upkeepIntervalMs, limits.backupUpkeepIntervalMs, () => checker.run(signal)),
     ]);
     if (signal.reason instanceof ClaimLost) throw signal.reason;
   }

@@ -10,12 +10,15 @@ import { addFullBackup, isRenewalDue } from './full-backup.ts';
 import type { MediaCopier } from './media.ts';
 import { deleteSeries, reviewOtherSeries } from './other-series.ts';
 import type { ContinuousSource } from './source.ts';
+import { isRefusal } from '../../../media/store/s3-versions.ts';
 
 /** Renews the full backup, notices missing or damaged files and deletes expired ones. A run that has nothing to do sends no request. */
 export interface Upkeep {
   /** Null if there is none from which a restore reaches the last copied commit. Undefined if that is not known yet. */
   fullBackup(): Snapshot | null | undefined;
   notes(): readonly string[];
+  /** Set while the location keeps expired files. */
+  warning(): string | undefined;
   run(signal: AbortSignal): Promise<void>;
 }
 
@@ -29,10 +32,23 @@ export function createUpkeep(source: ContinuousSource, claim: Claim, commits: Co
   let full: Snapshot | null | undefined;
   let checkedAt = -Infinity;
   let notes: readonly string[] = [];
+  let mayHaveOldVersions = true;
+  let warning: string | undefined;
 
   async function findNewestOwn(all: readonly Snapshot[]): Promise<Snapshot | null> {
     for (const candidate of all) if (await isInLog(log, candidate.mark)) return candidate;
     return null;
+  }
+
+  /** A missing permission must not stop the full backups. */
+  async function eraseOldVersions(): Promise<void> {
+    try {
+      await store.eraseOldVersions?.();
+      [mayHaveOldVersions, warning] = [false, undefined];
+    } catch (error) {
+      if (!isRefusal(error)) throw error;
+      warning = `keeps expired and erased content: ${error.message}`;
+    }
   }
 
   async function check(): Promise<void> {
@@ -52,9 +68,11 @@ export function createUpkeep(source: ContinuousSource, claim: Claim, commits: Co
     if (problem) logger.warn({ problem }, 'the continuous backup is damaged; creating a new full backup');
     full = problem ? null : newest;
     if (full && isDeleting) {
+      mayHaveOldVersions = true;
       await expireBackups(source, claim, full);
-      for (const series of superseded) await deleteSeries(series);
     }
+    if (full && mayHaveOldVersions) await eraseOldVersions();
+    if (full && warning === undefined) for (const series of superseded) await deleteSeries(series);
     if (media.hasSkipped()) media.compareAll();
     await claim.renew();
     checkedAt = clock.now();
@@ -63,6 +81,7 @@ export function createUpkeep(source: ContinuousSource, claim: Claim, commits: Co
   return {
     fullBackup: () => full,
     notes: () => notes,
+    warning: () => warning,
     async run(signal) {
       if (Math.abs(clock.now() - checkedAt) >= limits.backupUpkeepIntervalMs) await check();
       if (full && !(await isRenewalDue(source, full))) return;

@@ -8,13 +8,15 @@ import { createMediaCopier, type MediaCopier } from './media.ts';
 import { stagingFolder, type ContinuousSource } from './source.ts';
 import { createStateCopier, type StateCopier } from './state.ts';
 import { createUpkeep, type Upkeep } from './upkeep.ts';
+import { createMediaChecker, type MediaChecker } from './check-media.ts';
 
-/** The four tasks that write a series. They can run at the same time. Each may throw `ClaimLost`, which ends the writer. */
+/** The tasks that write a series. They can run at the same time. Each may throw `ClaimLost`, which ends the writer. */
 export interface Writer {
   readonly commits: CommitCopier;
   readonly media: MediaCopier;
   readonly state: StateCopier;
   readonly upkeep: Upkeep;
+  readonly checker: MediaChecker;
   progress(): Partial<BackupProgress>;
 }
 
@@ -30,9 +32,10 @@ export async function openWriter(source: ContinuousSource, signal: AbortSignal):
   const commits = createCommitCopier(source.log, claim, (id) => media.add(id));
   const state = createStateCopier(source, claim);
   const upkeep = createUpkeep(source, claim, commits, media);
+  const checker = createMediaChecker(source, claim);
 
   function progress(): Partial<BackupProgress> {
-    const full = upkeep.fullBackup();
+    const [full, mediaCheck] = [upkeep.fullBackup(), checker.progress()];
     // What is known so far may describe another series than the saved progress does.
     if (full === undefined) return {};
     return {
@@ -42,7 +45,9 @@ export async function openWriter(source: ContinuousSource, signal: AbortSignal):
       mediaWaitingSince: media.waitingSince(),
       sharesDisk: claim.sharesDisk,
       notes: [...(claim.sharesDisk ? [sameDiskNote] : []), ...upkeep.notes()],
+      warnings: [upkeep.warning() ?? []].flat(),
+      ...(mediaCheck && { mediaCheck }),
     };
   }
-  return { commits, media, state, upkeep, progress };
+  return { commits, media, state, upkeep, checker, progress };
 }
