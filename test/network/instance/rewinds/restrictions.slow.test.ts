@@ -1,11 +1,11 @@
 import { join as joinPath } from 'node:path';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { limits } from '../../../../src/config/limits.ts';
 import { formatPosition } from '../../../../src/events/position.ts';
 import { findRestoredChannels } from '../../../../src/network/content/channels/restored/service.ts';
 import { rewinds } from '../../../../src/network/instance/rewinds/setting.ts';
-import { runCommand } from '../../../support/command-line.ts';
 import { quietOperation, type Member } from '../../../support/moderated-site.ts';
+import { runQuietly as run } from '../../../support/recover-copy.ts';
 import { tempDir } from '../../../support/temp-dir.ts';
 import { userClient } from '../../../support/user-client.ts';
 import { eventually } from '../../../support/wait-for.ts';
@@ -14,14 +14,6 @@ import { handlesOf, useClubSite } from '../../content/channels/club-site.ts';
 import { groupClient, sendTo } from '../../messaging/groups/client.ts';
 
 const { site, join, openClub } = useClubSite();
-
-async function run(...words: string[]): Promise<{ code: number; output: string }> {
-  const lines = vi.spyOn(console, 'log').mockImplementation(() => undefined);
-  const code = await runCommand(words);
-  const output = lines.mock.calls.join('\n');
-  lines.mockRestore();
-  return { code, output };
-}
 
 const allOk = (results: string[]) => expect(results).toEqual(results.map(() => 'ok'));
 

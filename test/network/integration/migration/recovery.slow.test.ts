@@ -1,32 +1,21 @@
 import { join } from 'node:path';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { createClient } from '../../../../client/src/node.ts';
 import { surveyLog } from '../../../../src/operations/recover/survey.ts';
-import { runCommand } from '../../../support/command-line.ts';
 import { channel, day, deleted, member, migrationOf, post, user } from '../../../support/migration.ts';
 import { quietOperation } from '../../../support/moderated-site.ts';
 import { useProduct } from '../../../support/product.ts';
+import { recoverCopy } from '../../../support/recover-copy.ts';
 import { serverKey } from '../../../support/server-api.ts';
-import { tempDir } from '../../../support/temp-dir.ts';
-import { startWholeSystem } from '../../../support/whole-system.ts';
 
 const product = useProduct({ secondGateway: false });
-const { send, codes, act, findChannel, userId, logLength } = migrationOf(product);
+const { send, codes, act, find, findChannel, userId, logLength } = migrationOf(product);
 const follow = (follower: string, followee: string, number = 1) => ({ type: 'follow', follower, followee, updatedAt: day(number) });
 
 /** Starts a copy of the product's system as it was at a position. */
 async function recover(point: string, ...options: string[]) {
-  const folder = await tempDir('migration');
-  const [file, data] = [join(folder, 'backup'), join(folder, 'copy')];
-  await product.system.runOperation({ job: 'backup', arguments: { file } }, quietOperation);
-  const lines = vi.spyOn(console, 'log').mockImplementation(() => undefined);
-  const code = await runCommand(['recover', file, data, '--until', point, ...options]);
-  const output = lines.mock.calls.join('\n');
-  lines.mockRestore();
-  expect(code, output).toBe(0);
   const extension = join(import.meta.dirname, '../../../support/records-extension.mjs');
-  const system = await startWholeSystem({ data, serverKeys: serverKey, extension });
-  onTestFinished(() => system.stop());
+  const { system, output } = await recoverCopy(product.system, [point, ...options], { serverKeys: serverKey, extension });
   const [url] = system.urls;
   return { output, ...migrationOf({ system, url, server: createClient({ url, serverKey }) }) };
 }
@@ -71,8 +60,8 @@ test('migrating again after a recovery lets nobody back in who was shut out afte
   );
   expect(await codes(ended, 'update')).toEqual([]);
 
-  async function readersOf({ find }: ReturnType<typeof migrationOf>, postId: string): Promise<string[]> {
-    return (await Promise.all(['fan', ...guests].map(async (reader) => ((await find(postId, 'id', reader)) ? reader : [])))).flat();
+  async function readersOf(system: ReturnType<typeof migrationOf>, postId: string): Promise<string[]> {
+    return (await Promise.all(['fan', ...guests].map(async (reader) => ((await system.find(postId, 'id', reader)) ? reader : [])))).flat();
   }
   const copy = await recover(position);
   expect(copy.output).toContain('1 ended follow');
@@ -84,4 +73,29 @@ test('migrating again after a recovery lets nobody back in who was shut out afte
   const undone = await recover(position, '--undo-restrictions', 'all');
   expect(await undone.codes(rows, 'update')).toEqual([]);
   expect([await readersOf(undone, 'diary'), await readersOf(undone, 'minutes')]).toEqual([['fan', ...guests], guests]);
+});
+
+test("a migration's deletions and edits are undone with it, whereas those of members stay", async () => {
+  const rows = [
+    user('kim', { name: 'Kim' }),
+    user('lee'),
+    ...['one', 'two', 'three', 'four'].map((id) => post(id, 'kim', 1, { text: id })),
+  ];
+  const { position } = await send([...rows, user('max'), follow('lee', 'kim'), follow('max', 'kim')]);
+  const later = { updatedAt: day(9) };
+  const garbled = ['two', 'four'].map((id) => post(id, 'kim', 1, { text: 'Garbled', ...later }));
+  const gone = [follow('max', 'kim'), user('lee'), post('one', 'kim', 1)].map((row) => deleted(row, later));
+  expect(await codes([user('kim', { name: 'Garbled', ...later }), ...garbled, ...gone], 'update')).toEqual([]);
+  await act('kim', 'deletePost', `id: "${(await find('three', 'id')).id}"`);
+  await act('kim', 'editPost', `id: "${(await find('four', 'id')).id}", text: "Edited"`);
+
+  async function read(copy: ReturnType<typeof migrationOf>) {
+    const texts = await Promise.all(['one', 'two', 'three', 'four'].map(async (id) => (await copy.find(id, 'text'))?.text));
+    return { texts, ...(await copy.as('kim', '{ viewer { name followerCount } }')).viewer };
+  }
+  const expected = { texts: ['one', 'two', undefined, 'Edited'], name: 'Kim' };
+  const copy = await recover(position);
+  expect(await read(copy)).toEqual({ ...expected, followerCount: 1 });
+  expect(copy.output).toContain('  by:import  to undo');
+  expect(await read(await recover(position, '--undo-restrictions', 'by:import'))).toEqual({ ...expected, followerCount: 2 });
 });
