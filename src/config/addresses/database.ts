@@ -13,7 +13,8 @@ export interface DatabaseAddress {
   readonly password: string | undefined;
   readonly database: string | undefined;
   readonly tls: {
-    readonly mode: TlsMode;
+    /** Undefined means `require` for a server with a public address, and otherwise `prefer`. */
+    readonly mode: TlsMode | undefined;
     /** File paths. The root certificate `system` means the certificate authorities that Node.js trusts. */
     readonly rootCertificate: string | undefined;
     readonly certificate: string | undefined;
@@ -60,6 +61,13 @@ export function parseDatabaseAddress(text: string): DatabaseAddress {
   };
 }
 
+/** The address without its credentials and options, for messages and comparisons. */
+export function nameOfDatabase(url: string): string {
+  const { hosts, database, user } = parseDatabaseAddress(url);
+  const servers = hosts.map(({ host: name = 'localhost', port = 5432 }) => `${name}:${port}`);
+  return `postgresql://${servers.toSorted().join()}/${database ?? user ?? ''}`;
+}
+
 /** The query parameters `host` and `port` override the URL's own host and port. */
 function parseHosts(text: string, hostParameter: string | undefined, portParameter: string | undefined): DatabaseAddress['hosts'] {
   const named = text.split(',').map((entry) => /^(?:\[(.*)\]|([^:]*))(?::(\d*))?$/s.exec(entry)!);
@@ -72,7 +80,7 @@ function parseHosts(text: string, hostParameter: string | undefined, portParamet
   });
 }
 
-function parseTlsMode(parameter: (name: string) => string | undefined): TlsMode {
+function parseTlsMode(parameter: (name: string) => string | undefined): TlsMode | undefined {
   const text = parameter('sslmode');
   if (text === undefined) {
     // The Node.js and Java drivers use `ssl` instead of `sslmode`.
@@ -80,7 +88,7 @@ function parseTlsMode(parameter: (name: string) => string | undefined): TlsMode 
     if (ssl === 'no-verify') return 'require';
     if (ssl === 'false' || ssl === '0') return 'disable';
     if (ssl !== undefined || parameter('sslrootcert') !== undefined || parameter('sslcert') !== undefined) return 'verify-full';
-    return parameter('sslnegotiation') === 'direct' ? 'require' : 'allow';
+    return parameter('sslnegotiation') === 'direct' ? 'require' : undefined;
   }
   if (text === 'no-verify') return 'require';
   const mode = tlsModes.find((each) => each === text);
@@ -120,8 +128,8 @@ export function completeDatabaseAddress(address: string, environment: Readonly<R
     'PGPORT',
     hosts.every(({ port }) => port === undefined),
   );
-  add('sslmode', 'PGSSLMODE', tls.mode === 'allow');
-  if (tls.mode !== 'allow' || added.has('sslmode')) {
+  add('sslmode', 'PGSSLMODE', tls.mode === undefined);
+  if (tls.mode !== undefined || added.has('sslmode')) {
     add('sslrootcert', 'PGSSLROOTCERT', tls.rootCertificate === undefined);
     add('sslcert', 'PGSSLCERT', tls.certificate === undefined);
     add('sslkey', 'PGSSLKEY', tls.key === undefined);

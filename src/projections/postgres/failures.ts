@@ -101,7 +101,7 @@ export function mostInformative(failures: readonly unknown[]): unknown {
 /** Suggested fixes for connection errors, matched by message or code. */
 const remedies: readonly (readonly [pattern: RegExp, remedy: string])[] = [
   [/no encryption/, 'the server requires TLS: add sslmode=require to the URL'],
-  [/does not support SSL/, 'the server does not support TLS: use sslmode=prefer or sslmode=disable in the URL'],
+  [/does not support SSL/, 'the server does not support TLS: enable it there or, to connect unencrypted, use sslmode=disable in the URL'],
   [
     /certificate|altnames|CERT_|SELF_SIGNED/i,
     'set the certificate authority with sslrootcert=FILE in the URL, or use sslmode=require to encrypt without verifying the server',

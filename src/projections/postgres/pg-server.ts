@@ -2,7 +2,7 @@ import pg from 'pg';
 import { parseDatabaseAddress, type DatabaseTarget } from '../../config/addresses/database.ts';
 import { DatabaseUnavailable } from './database.ts';
 import { isTlsMismatch, mostInformative, toDatabaseError, toConnectError } from './failures.ts';
-import { readTls } from './tls.ts';
+import { isPrivateHost, readTls } from './tls.ts';
 
 // Selects a server and a TLS mode, because a connection URL can list several hosts and make TLS optional.
 
@@ -13,6 +13,8 @@ export interface ServerChoice {
   /** The connection settings to try for each host, in order of preference. */
   readonly hosts: readonly (readonly pg.ClientConfig[])[];
   readonly applicationName: string | undefined;
+  /** Without `sslmode`, only a private network may carry an unencrypted connection. */
+  readonly requiresTlsIfPublic?: boolean;
 }
 
 const common: pg.ClientConfig = {
@@ -39,7 +41,7 @@ export async function readTarget(target: DatabaseTarget): Promise<ServerChoice> 
       return { ...common, ...omitUndefined({ host, port, user, password, database, options }), ssl, sslnegotiation };
     }),
   );
-  return { hosts, applicationName };
+  return { hosts, applicationName, requiresTlsIfPublic: address.tls.mode === undefined };
 }
 
 /**
@@ -48,7 +50,7 @@ export async function readTarget(target: DatabaseTarget): Promise<ServerChoice> 
  * @throws {Error} with a suggested fix if the server is too old, does not use UTF-8, or is behind a pooler that is not in session mode.
  */
 export async function chooseServer(
-  { hosts }: ServerChoice,
+  { hosts, requiresTlsIfPublic }: ServerChoice,
   options: { readonly applicationName: string; readonly readOnly: boolean },
 ): Promise<pg.ClientConfig> {
   const failures: unknown[] = [];
@@ -62,6 +64,7 @@ export async function chooseServer(
       } catch (cause) {
         errors.push(cause);
         if (!isTlsMismatch(cause)) break;
+        if (requiresTlsIfPublic && candidate.ssl && !(await isPrivateHost(candidate.host))) break;
       }
     }
     failures.push(mostInformative(errors));

@@ -1,6 +1,8 @@
+import { lookup } from 'node:dns/promises';
 import { readFile } from 'node:fs/promises';
 import type { ConnectionOptions } from 'node:tls';
 import type { DatabaseAddress } from '../../config/addresses/database.ts';
+import { isPublicAddress } from '../../platform/http/public-address.ts';
 
 /** The driver's `ssl` option. */
 export type Tls = false | ConnectionOptions;
@@ -27,6 +29,7 @@ export async function readTls({ tls }: DatabaseAddress): Promise<readonly Tls[]>
       return [false];
     case 'allow':
       return [false, unchecked];
+    case undefined:
     case 'prefer':
       return [unchecked, false];
     case 'require':
@@ -38,4 +41,10 @@ export async function readTls({ tls }: DatabaseAddress): Promise<readonly Tls[]>
     case 'verify-full':
       return [verified];
   }
+}
+
+/** Whether a connection to the host stays on a private network. A name that cannot be resolved might lead anywhere. */
+export async function isPrivateHost(host = 'localhost'): Promise<boolean> {
+  const addresses = await lookup(host, { all: true }).catch(() => undefined);
+  return addresses !== undefined && !addresses.some(({ address }) => isPublicAddress(address));
 }

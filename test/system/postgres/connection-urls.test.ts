@@ -11,14 +11,18 @@ let server: PostgresWithTls;
 let replica: PostgresWithTls;
 
 beforeAll(async () => {
-  const access = ['hostssl all encrypted 127.0.0.1/32 scram-sha-256', 'hostnossl all plain 127.0.0.1/32 scram-sha-256'];
+  const access = [
+    'hostssl all encrypted 127.0.0.1/32 scram-sha-256',
+    'hostnossl all plain 127.0.0.1/32 scram-sha-256',
+    'host all either 127.0.0.1/32 scram-sha-256',
+  ];
   server = await startPostgresWithTls(access);
   replica = await startPostgresWithTls(['host all all 127.0.0.1/32 trust'], ['max_standby_streaming_delay=0'], server);
   const admin = await openDatabase(
     { url: `postgresql:///postgres?user=starling&host=${server.socket}&port=${server.port}` },
     { logger: silentLogger },
   );
-  for (const role of ['encrypted', 'plain']) await admin.query({ text: `create role ${role} login password '${password}'` });
+  for (const role of ['encrypted', 'plain', 'either']) await admin.query({ text: `create role ${role} login password '${password}'` });
   await admin.query({ text: 'create role few login superuser connection limit 3' });
   await admin.close();
 });
@@ -51,6 +55,7 @@ describe('DATABASE_URL', () => {
     ['encrypted', '?sslmode=require', true],
     ['encrypted', '?sslmode=verify-full&sslrootcert=CA', true],
     ['encrypted', '?sslmode=verify-ca&sslrootcert=CA', true],
+    ['either', '', true],
     ['plain', '', false],
     ['plain', '?sslmode=prefer', false],
     ['plain', '?sslmode=disable', false],

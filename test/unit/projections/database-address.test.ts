@@ -23,7 +23,7 @@ it.each([
 });
 
 it.each([
-  ['', 'allow'],
+  ['', undefined],
   ['?sslmode=require', 'require'],
   ['?ssl=true', 'verify-full'],
   ['?sslmode=no-verify', 'require'],
