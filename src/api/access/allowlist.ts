@@ -32,6 +32,8 @@ export const anonymousFields: ReadonlySet<string> = new Set([
   'Mutation.undoEmailChange',
   'AppRequest.app',
   'ModerationPayload.earlier',
+  'OwnReport.channel',
+  'RecordEntry.channel',
   'SessionPayload.newcomer',
   'Standing.history',
   'Standing.reports',
