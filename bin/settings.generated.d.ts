@@ -16,7 +16,7 @@ export interface StarlingSettings {
   readonly operators?: string | readonly string[] | undefined;
   /** Comma-separated secret keys with which your product's server manages users, acts for them and reads events (default: none). */
   readonly serverKeys?: string | readonly string[] | undefined;
-  /** Turn off the public website, the Mastodon API, self-registration and anonymous reads; staff can still log in to moderate. */
+  /** Turn off the public website, the Mastodon API, self-registration and anonymous reads; staff can still log in to moderate. It stays on until you set the variable to false. */
   readonly backendOnly?: boolean | undefined;
   /** Name under which the dashboard and the statistics list this run, which lasts from startup to shutdown (default "run"). */
   readonly label?: string | undefined;
@@ -28,7 +28,7 @@ export interface StarlingSettings {
   readonly cores?: number | undefined;
   /** Event log engine: lmdb, jetstream, eventstoredb (default lmdb). */
   readonly log?: 'lmdb' | 'jetstream' | 'eventstoredb' | undefined;
-  /** Number of replicas of a JetStream event log, each on its own NATS server: 1, 3 or 5 (default 1). */
+  /** Number of replicas of a JetStream event log, each on its own NATS server: 1, 3 or 5 (default for a new log: 3 on a NATS cluster, otherwise 1). */
   readonly replicas?: number | undefined;
   /** IP addresses and networks of reverse proxies whose X-Forwarded-For header is trusted, such as 127.0.0.1,10.0.0.0/8. Without it, all clients behind a proxy share one login rate limit (default: none). */
   readonly trustProxy?: string | readonly string[] | undefined;
@@ -62,7 +62,7 @@ export interface StarlingSettings {
   readonly webhookUrl?: string | undefined;
   /** Secret that signs webhook requests: whsec_ followed by 24 to 64 random bytes in base64. To rotate it, list several, separated by commas. */
   readonly webhookSecret?: string | readonly string[] | undefined;
-  /** Comma-separated event types that the webhook receives, such as post.created,post.deleted (default: all). */
+  /** Comma-separated event types that the webhook receives, such as post.created,post.deleted, or all (default: the previous value, or all). */
   readonly webhookTypes?: string | readonly string[] | undefined;
   /** Idle timeout of HTTP connections; make it longer than your load balancer's, such as 620 for Google Cloud (default 72). */
   readonly keepAlive?: number | undefined;
@@ -80,7 +80,7 @@ export interface StarlingSettings {
   readonly timelineMemory?: number | undefined;
   /** Where images are stored: a directory, or an S3 bucket as https://KEY:SECRET@HOST/BUCKET?region=REGION (default: media in the data directory; none in a cluster). */
   readonly media?: string | undefined;
-  /** Keep a continuous backup in a directory, or in an S3 bucket as https://KEY:SECRET@HOST/BUCKET?region=REGION. Put a URL in the variable, because other users of the machine can see flags (default: none). */
+  /** Keep a continuous backup in a directory, or in an S3 bucket as https://KEY:SECRET@HOST/BUCKET?region=REGION. Put a URL in the variable, because other users of the machine can see flags. Use none to end the backup (default: the previous location, if any). */
   readonly backupTo?: string | undefined;
   /** How long the continuous backup keeps older full backups, and with them erased content (default 7). */
   readonly backupDays?: number | undefined;

@@ -40,7 +40,6 @@ export async function startServers(
     NATS_URL: natsUrls.join(','),
     STARLING_LOG: 'jetstream',
     STARLING_NATS_SYNC_INTERVAL: 'always',
-    STARLING_LOG_REPLICAS: String(natsUrls.length),
     STARLING_LABEL: label,
     STARLING_RATES: 'off',
     STARLING_INTERNET_ACCESS: 'none',
@@ -64,6 +63,9 @@ export async function startServers(
   // Gateways become ready only after the other nodes.
   await Promise.all(hostsOf('actors', 'projector').map(startNode));
   await Promise.all(hostsOf('gateway').map(startNode));
+  // The clients run on other hosts, which a new site does not admit.
+  const opening = network.start(hostsOf('gateway')[0]!, 'registration', [process.execPath, starling, 'registration', 'open'], env);
+  await opening.waitForOutput(/Registration is/, startMs);
   return {
     urls,
     env,

@@ -78,7 +78,7 @@ const files = [
     'State tables from a restore, recovery, move or copy, which the next start loads into PostgreSQL',
   ],
   ['`recovered`', 'Keeps a [recovered system](../running/recovery.md) from sharing servers with its original'],
-  ['`moved`', 'Keeps [the source of a move](../running/cluster.md#move-a-site-into-a-cluster) from sending anything'],
+  ['`moved`', 'Keeps [the source of a move](../running/cluster.md#move-a-site-into-a-cluster) from starting'],
 ];
 
 const memory = [

@@ -43,6 +43,26 @@ export function settingsPage(): string {
       `## ${title}`,
       table(['Variable', 'Flag', 'Option', 'Description'], names.map(rowOf)),
     ]),
+    '## Remembered settings',
+    'A site records the settings that protect it in its event log, without their secrets. A start or a command that omits one of them uses the recorded value, and the server prints it.',
+    table(
+      ['Setting', 'If you omit it', 'To end it'],
+      [
+        ['`STARLING_BACKEND_ONLY`', 'It keeps its value, also in a restored site.', 'Set it to `false`.'],
+        [
+          '`STARLING_INTERNET_ACCESS`, `STARLING_WEBHOOK_TYPES`, `STARLING_BACKUP_DAYS`, `STARLING_KEEP_DAYS`, `STARLING_REMOTE_CONTENT_DAYS`',
+          'It keeps its value, also in a restored site.',
+          'Set another value.',
+        ],
+        [
+          '`STARLING_BACKUP_TO`, `STARLING_MEDIA`',
+          'A directory stays in use. With a bucket, Starling refuses to start.',
+          'Set it to `none`.',
+        ],
+        ['`DATABASE_URL`, `STARLING_SITE_KEY`', 'Starling refuses to start.', 'Set it to `none`.'],
+      ],
+    ),
+    'A copy of a site never inherits the last two rows, because it could damage its original. A restored or moved site asks you for `STARLING_BACKUP_TO` if the original had one, and a data directory that you have renamed or copied asks for each of the four that it used.',
     '## Other variables',
     table(
       ['Variable', 'Description'],

@@ -26,7 +26,7 @@ import { migrationRoutes } from './migrate/routes.ts';
 export function networkRoutes(services: NetworkServices, site?: string, mediaUrl?: string): Routes {
   return async (app, gateway) => {
     const { clientInfoOf } = gateway;
-    guardRoutes(app, services);
+    guardRoutes(app, services, clientInfoOf);
     let schemaText: string | undefined;
     app.get('/graphql/schema.graphql', (_, reply) =>
       reply.type('text/plain; charset=utf-8').send((schemaText ??= readSchemaText(services.extension))),

@@ -27,7 +27,7 @@ export async function runOperation(
   await beforeTemporaryNode?.(config);
   const { runNode } = await import('../operations/run-node.ts');
   // In a cluster, the temporary node takes no roles and only sends requests to the other nodes.
-  const temporary = await runNode(config, config.logEngine === 'lmdb' ? roles : [], createLogger(config.logLevel)).catch(
+  const temporary = await runNode(config, config.logEngine === 'lmdb' ? roles : [], createLogger(config.logLevel), request.job).catch(
     (error: unknown) => {
       if (error instanceof DirectoryInUse && error.pid !== undefined)
         throw new OperationFailed(

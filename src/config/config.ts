@@ -53,6 +53,8 @@ import { parseBackupAddress } from './addresses/backup-location.ts';
 
 /** The parsed settings. Only this file reads the environment. */
 export interface Config {
+  /** The settings that a flag, a variable or an option has set, as opposed to a default. */
+  readonly stated: readonly SettingName[];
   /** Absolute path. */
   readonly dataDirectory: string;
   /** False if `dataDirectory` is the default. A node that stores no files then uses a temporary directory. */
@@ -61,8 +63,8 @@ export interface Config {
   /** If this is undefined, `starling start` detects the number of cores, and other commands run in one process. */
   readonly cores: number | undefined;
   readonly logEngine: LogEngine;
-  /** The number of replicas of a JetStream log. */
-  readonly logReplicas: number;
+  /** The number of replicas of a JetStream log. If this is undefined, a new log gets three on a NATS cluster, and otherwise one. */
+  readonly logReplicas: number | undefined;
   /** 0 if the NATS servers sync every write. */
   readonly natsSyncIntervalMs: number | undefined;
   /** Never log this: it may contain a password. */
@@ -161,6 +163,9 @@ export class ConfigError extends Error {
   override readonly name = 'ConfigError';
 }
 
+/** The value that ends a setting which the site remembers. */
+export const none = 'none';
+
 /** The unparsed values, by setting name. */
 export type RawSettings = Partial<Record<SettingName, string | undefined>>;
 
@@ -192,6 +197,8 @@ export function readConfig(
     }
   }
 
+  const readUnlessNone: typeof read = (name, parse) => (textOf(name) === none ? undefined : read(name, parse));
+
   function readFfmpegPaths(): string[] | undefined {
     if (textOf('ffmpeg') === 'off') return undefined;
     const path = read('ffmpeg', parsePath);
@@ -205,21 +212,22 @@ export function readConfig(
     if (url === undefined) return undefined;
     const keys =
       read('webhookSecret', parseWebhookSecrets) ?? reject('webhookSecret', `a webhook requires this setting; ${webhookSecretAdvice}`);
-    return { url, keys, types: read('webhookTypes', parseList) };
+    return { url, keys, types: textOf('webhookTypes') === 'all' ? undefined : read('webhookTypes', parseList) };
   }
 
   const config: Config = {
+    stated: (Object.keys(settings) as SettingName[]).filter((name) => given(name) !== undefined),
     dataDirectory: read('data', parsePath) ?? resolve('data'),
     dataDirectoryGiven: textOf('data') !== undefined,
     roles: read('roles', parseRoles) ?? roles,
     cores: read('cores', parseCores),
     logEngine: read('log', parseLogEngine) ?? 'lmdb',
-    logReplicas: read('replicas', parseReplicas) ?? 1,
+    logReplicas: read('replicas', parseReplicas),
     natsSyncIntervalMs: read('natsSyncInterval', parseSyncInterval),
     eventStoreDbUrl: read('eventStoreDb', parseEventStoreDbUrl),
     host: read('host', parseHost) ?? '127.0.0.1',
     port: read('port', parsePort) ?? 8080,
-    databaseUrl: read('database', (text) => completeDatabaseAddress(parseDatabaseUrl(text), environment)),
+    databaseUrl: readUnlessNone('database', (text) => completeDatabaseAddress(parseDatabaseUrl(text), environment)),
     databaseConnections: read('databaseConnections', parseDatabaseConnections),
     natsUrl: read('nats', parseNatsUrls),
     natsFiles: omitUndefined({
@@ -249,7 +257,7 @@ export function readConfig(
     publicUrl: read('publicUrl', parsePublicUrl),
     mail: read('mail', parseMailServer),
     webhook: readWebhook(),
-    siteKey: read('siteKey', (text) => ({ hex: parseSiteKey(text) })),
+    siteKey: readUnlessNone('siteKey', (text) => ({ hex: parseSiteKey(text) })),
     keepAliveMs: read('keepAlive', parseSeconds) ?? limits.keepAliveTimeoutMs,
     stopDelayMs: read('stopDelay', parseSeconds) ?? 0,
     sources: read('sources', parseExternalSources) ?? [],
@@ -258,8 +266,8 @@ export function readConfig(
     suggested: read('suggest', parseNamedHandles),
     timelineMemoryMb: read('timelineMemory', parseMegabytes) ?? defaultTimelineMemoryMb(),
     postsMemoryMb: read('timelineMemory', parseMegabytes) ?? defaultPostsMemoryMb(),
-    media: read('media', parseStoreAddress),
-    backupTo: read('backupTo', parseBackupAddress),
+    media: readUnlessNone('media', parseStoreAddress),
+    backupTo: readUnlessNone('backupTo', parseBackupAddress),
     backupDays: read('backupDays', parseDays) ?? 7,
     ffmpeg: readFfmpegPaths(),
     mediaUrl: read('mediaUrl', parsePublicUrl),
@@ -288,7 +296,7 @@ export function readConfig(
 }
 
 export function isSettingGiven(name: SettingName, environment: NodeJS.ProcessEnv = process.env): boolean {
-  return fromEnvironment(environment, name) !== undefined;
+  return (fromEnvironment(environment, name) ?? none) !== none;
 }
 
 function fromEnvironment(environment: NodeJS.ProcessEnv, name: SettingName): string | undefined {

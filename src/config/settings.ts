@@ -61,7 +61,8 @@ export const settings = {
   backendOnly: {
     environment: 'STARLING_BACKEND_ONLY',
     flag: 'backend-only',
-    description: 'turn off the public website, the Mastodon API, self-registration and anonymous reads; staff can still log in to moderate',
+    description:
+      'turn off the public website, the Mastodon API, self-registration and anonymous reads; staff can still log in to moderate. It stays on until you set the variable to false',
   },
   label: {
     environment: 'STARLING_LABEL',
@@ -99,7 +100,8 @@ export const settings = {
     environment: 'STARLING_LOG_REPLICAS',
     flag: 'replicas',
     placeholder: 'NUMBER',
-    description: 'number of replicas of a JetStream event log, each on its own NATS server: 1, 3 or 5 (default 1)',
+    description:
+      'number of replicas of a JetStream event log, each on its own NATS server: 1, 3 or 5 (default for a new log: 3 on a NATS cluster, otherwise 1)',
   },
   trustProxy: {
     environment: 'STARLING_TRUST_PROXY',
@@ -205,7 +207,8 @@ export const settings = {
   webhookTypes: {
     environment: 'STARLING_WEBHOOK_TYPES',
     placeholder: 'LIST',
-    description: 'comma-separated event types that the webhook receives, such as post.created,post.deleted (default: all)',
+    description:
+      'comma-separated event types that the webhook receives, such as post.created,post.deleted, or all (default: the previous value, or all)',
   },
   keepAlive: {
     environment: 'STARLING_KEEP_ALIVE',
@@ -262,7 +265,7 @@ export const settings = {
     flag: 'backup-to',
     placeholder: 'LOCATION',
     description:
-      'keep a continuous backup in a directory, or in an S3 bucket as https://KEY:SECRET@HOST/BUCKET?region=REGION. Put a URL in the variable, because other users of the machine can see flags (default: none)',
+      'keep a continuous backup in a directory, or in an S3 bucket as https://KEY:SECRET@HOST/BUCKET?region=REGION. Put a URL in the variable, because other users of the machine can see flags. Use none to end the backup (default: the previous location, if any)',
   },
   backupDays: {
     environment: 'STARLING_BACKUP_DAYS',

@@ -94,6 +94,8 @@ export interface ClientInfo {
   /** The client's IP address. Used only for rate limits, and never logged. */
   readonly address: string;
   readonly userAgent?: string | undefined;
+  /** From `isLocalClient`. */
+  readonly isLocal?: boolean;
   /** The site's base URL, from `publicUrlOf`. */
   readonly publicUrl: string;
 }

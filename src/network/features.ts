@@ -9,8 +9,10 @@ export { healthFeature } from './instance/health/feature.ts';
 export { mailFeature } from './instance/mail/feature.ts';
 export { mediaFeature } from './instance/media/feature.ts';
 export { membersOnlyFeature } from './instance/members-only/feature.ts';
+export { newSiteFeature } from './instance/new-site/feature.ts';
 export { outboundFeature } from './instance/outbound/feature.ts';
 export { rateLimitsFeature } from './instance/rate-limits/feature.ts';
+export { rememberedSettingsFeature } from './instance/remembered-settings/feature.ts';
 export { rewindsFeature } from './instance/rewinds/feature.ts';
 export { smallCommunityFeature } from './instance/small-community/feature.ts';
 

@@ -4,6 +4,8 @@ import type { Logger } from '../platform/logger.ts';
 import type { StateTableSql } from '../projections/migrate-schema.ts';
 import type { Queryable } from '../projections/postgres/database.ts';
 import { erasureStreams } from './instance/erasure/events.ts';
+import { creationStream } from './instance/new-site/events.ts';
+import { rememberedSettingsStream } from './instance/remembered-settings/events.ts';
 
 // If the database is lost but the log is not, a new database looks healthy once its read models are rebuilt, although its state tables are
 // empty. One row records whether that has happened.
@@ -63,14 +65,16 @@ export async function stateLossWarnings(db: Queryable): Promise<string[]> {
   ];
 }
 
-/** Runs and the default schedule do not count: in a new cluster, an actor node may record them before any node has opened the database. */
-async function hasContent(log: EventLog): Promise<boolean> {
+/** In a new cluster, an actor node may write to some of these before any node has opened the database. */
+const startupStreams = new Set([runsStream, erasureStreams.ErasureScheduled, creationStream, rememberedSettingsStream]);
+
+export async function hasContent(log: EventLog): Promise<boolean> {
   const end = (await log.tail())?.position.commit;
   if (end === undefined) return false;
   const reading = new AbortController();
   try {
     for await (const batch of log.subscribe('start', reading.signal)) {
-      if (batch.some(({ stream }) => stream !== runsStream && stream !== erasureStreams.ErasureScheduled)) return true;
+      if (batch.some(({ stream }) => !startupStreams.has(stream))) return true;
       if (batch.at(-1)!.commit >= end) break;
     }
     return false;

@@ -7,7 +7,7 @@ import { systemRandom } from '../platform/random.ts';
 import type { EventLog } from '../events/event-log.ts';
 import { assertCanListen } from '../gateway/http/listening.ts';
 import { planProcesses } from './cores/plan.ts';
-import { launchDatabase, needsDatabase } from './launch-database.ts';
+import { launchDatabase, needsDatabase, type LaunchedDatabase } from './launch-database.ts';
 import type { Logger } from '../platform/logger.ts';
 import type { Node } from './node.ts';
 import { createShutdownStack, type ShutdownStack } from './shutdown-stack.ts';
@@ -21,11 +21,19 @@ export function needsPersistentDirectory({ logEngine, databaseUrl }: Config, rol
   return logEngine === 'lmdb' || (databaseUrl === undefined && roles.some((role) => role !== 'actors'));
 }
 
+export interface OpenedStores {
+  readonly log: EventLog;
+  readonly directory: DataDirectory;
+  readonly database: LaunchedDatabase | undefined;
+}
+
 export interface LaunchOptions {
   readonly roles: readonly Role[];
   readonly logger: Logger;
   /** A script that calls `runWorker` with the same application. Without it, the node runs as a single process. */
   readonly workerProgram?: URL | undefined;
+  /** Called as soon as the log is open, and before anything is written. Returns the settings with which the node runs. */
+  readonly completeSettings?: (stores: OpenedStores) => Promise<Config>;
   /** Called after the database has been migrated and before any request is served. */
   readonly beforeServing?: (directory: DataDirectory, database: Database, log: EventLog, stack: ShutdownStack) => Promise<void>;
 }
@@ -34,7 +42,7 @@ export interface LaunchOptions {
 export async function launchNode(
   loadApplication: () => Promise<Application>,
   config: Config,
-  { roles, logger, workerProgram, beforeServing }: LaunchOptions,
+  { roles, logger, workerProgram, completeSettings, beforeServing }: LaunchOptions,
 ): Promise<{ readonly node: Node; readonly directory: DataDirectory; readonly stack: ShutdownStack }> {
   const plan = workerProgram && planProcesses(config);
   const directory =
@@ -46,11 +54,10 @@ export async function launchNode(
   try {
     if (needsPersistentDirectory(config, roles)) await warnIfNetworkFileSystem(directory.path, logger);
     if (roles.includes('gateway')) await assertCanListen(config);
-    if (config.siteKey && roles.includes('gateway')) await ensureSiteKey(config.siteKey, systemRandom);
     const database = needsDatabase(config, roles)
       ? await launchDatabase(config, directory, { logger, clock: systemClock }, stack)
       : undefined;
-    const workers = plan && (await import('./cores/workers.ts')).forkWorkers(workerProgram, plan, config, systemClock, stack);
+    const workers = plan && (await import('./cores/workers.ts')).forkWorkers(workerProgram, plan, systemClock, stack);
     // Import lazily, so that the checks above fail fast and PostgreSQL starts while the modules load.
     const [{ startNode }, application] = await Promise.all([import('./node.ts'), loadApplication()]);
     const node = await startNode(application, config, {
@@ -60,6 +67,11 @@ export async function launchNode(
       workers,
       stack,
       logger,
+      async completeSettings(log) {
+        const completed = (await completeSettings?.({ log, directory, database })) ?? config;
+        if (completed.siteKey && roles.includes('gateway')) await ensureSiteKey(completed.siteKey, systemRandom);
+        return completed;
+      },
       beforeServing: async (...opened) => beforeServing?.(directory, ...opened, stack),
     });
     return { node, directory, stack };

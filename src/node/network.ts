@@ -3,7 +3,7 @@ import { eventTypes } from '../network/events.ts';
 import { decider } from '../network/commands.ts';
 import type { Application } from './application.ts';
 import { stateTableSql, projections } from '../network/tables.ts';
-import { scheduleNewLog } from '../network/instance/erasure/schedule.ts';
+import { initializeLog } from '../network/initialize-log.ts';
 import { startJobs } from './start-jobs.ts';
 import { loadProjectionNodeJobs } from '../network/jobs.ts';
 import { watchDamage } from './watch-damage.ts';
@@ -14,7 +14,7 @@ const network: Application = {
   decider,
   projections,
   stateTableSql,
-  initializeLog: scheduleNewLog,
+  initializeLog,
   watchDamage,
   async startBackgroundTasks(ports, config, stack) {
     await startJobs(await loadProjectionNodeJobs(ports, config), ports, stack);

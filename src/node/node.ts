@@ -111,12 +111,14 @@ export interface NodeOptions {
   readonly workers?: Workers | undefined;
   /** The components that are already running. Each is pushed once it has started, and they are stopped in reverse order. */
   readonly stack: ShutdownStack;
+  /** Called as soon as the log is open. Returns the settings with which the node runs. */
+  readonly completeSettings: (log: EventLog) => Promise<Config>;
   /** Called after the database has been migrated and before any request is served. */
   readonly beforeServing?: (database: Database, log: EventLog) => Promise<void>;
 }
 
 /** Starts the components in dependency order. If this throws, the caller must stop `options.stack`. */
-export async function startNode(application: Application, config: Config, options: NodeOptions): Promise<Node> {
+export async function startNode(application: Application, given: Config, options: NodeOptions): Promise<Node> {
   const { roles, directory, logger, stack, workers } = options;
   const ownRoles = workers ? mainProcessRoles(workers.plan) : roles;
   const { eventTypes, decider, projections } = application;
@@ -128,11 +130,12 @@ export async function startNode(application: Application, config: Config, option
 
   const tracer = await startTracing({ nodeId: id, roles: ownRoles, clock, logger }, stack);
   const logPorts = { eventTypes, clock, random, logger, metrics };
-  const { logFailed, space, ...bare } = await openLog(config, directory, logPorts, stack, options.database);
+  const { logFailed, space, ...bare } = await openLog(given, directory, logPorts, stack, options.database);
   const damageWatch = application.watchDamage?.({ clock, logger });
   const observe = (error: unknown) => damageWatch?.observe(error);
   const embeddedLog = bare.embeddedLog && observeErrors(bare.embeddedLog, observe);
   const log = embeddedLog ?? observeErrors(bare.log, observe);
+  const config = await options.completeSettings(log);
 
   const bareTransport = await openTransport(config, { nodeId: id, clock, random, logger, metrics }, stack);
   const transport = traceTransport(measureTransport(bareTransport, clock, metrics), tracer);
@@ -196,7 +199,7 @@ export async function startNode(application: Application, config: Config, option
   await startMetrics(config, { ...ports, roles, ready, logDirectory: embeddedLog && directory.inside(logFolder) }, stack);
   const gateway: { readonly url: string; readonly services?: GatewayServices } | undefined = loadingGateway
     ? readSide && (await (await loadingGateway)({ ...node, ...readSide }, config, stack))
-    : target && (await workers?.startGateways(target, { ready, metrics: metrics.text, announce: membership.serve }, ports));
+    : target && (await workers?.startGateways(target, { ready, metrics: metrics.text, announce: membership.serve }, { ...ports, config }));
   logger.info({ node: id, roles, elapsedMs: clock.now() - startedAt }, 'node started');
   return {
     ...node,
@@ -215,7 +218,7 @@ export async function startNode(application: Application, config: Config, option
 
   async function startReadSide(at: DatabaseTarget): Promise<ReadSide> {
     const opened = await openReadSide(at, readSidePorts(), stack);
-    if (workers) return workers.startReadModels(at, opened, ports);
+    if (workers) return workers.startReadModels(at, opened, { ...ports, config });
     if (roles.includes('projections')) await application.startBackgroundTasks?.({ ...ports, ...opened }, config, stack);
     return opened;
   }

@@ -10,7 +10,7 @@ import type { LmdbEventLog } from '../events/lmdb/log.ts';
 import type { Logger } from '../platform/logger.ts';
 import type { Metrics } from '../platform/metrics.ts';
 import type { Random } from '../platform/random.ts';
-import type { LaunchedDatabase } from './launch-database.ts';
+import { hasReadModels, type LaunchedDatabase } from './launch-database.ts';
 import type { ShutdownStack } from './shutdown-stack.ts';
 import type { EventTypes } from '../events/event-types.ts';
 
@@ -45,16 +45,7 @@ const defaultSpace = 'starling';
 /** A new log in the place of a lost one would make the database, which may be the last copy of the content, look like the wrong one. */
 async function assertLogNotLost(directory: DataDirectory, launched: LaunchedDatabase | undefined, logger: Logger): Promise<void> {
   const path = join(directory.inside(logFolder), logFileName);
-  if (launched === undefined || !isMissingOrEmpty(path)) return;
-  const { openDatabase } = await import('../projections/postgres/pg-database.ts');
-  const database = await openDatabase(await launched.target, { logger, applicationName: 'starling' });
-  const finds = async (text: string) => (await database.query({ text })).length > 0;
-  try {
-    const isMigrated = await finds(`select where to_regclass('starling.checkpoints') is not null`);
-    if (isMigrated && (await finds('select from starling.checkpoints'))) throw lostLog(path);
-  } finally {
-    await database.close();
-  }
+  if (launched !== undefined && isMissingOrEmpty(path) && (await hasReadModels(launched, logger))) throw lostLog(path);
 }
 
 async function openAdapter(

@@ -2,6 +2,7 @@ import { rm } from 'node:fs/promises';
 import type { KvSnapshots } from '../actors/snapshots/in-jetstream.ts';
 import type { SnapshotStore } from '../actors/snapshots/snapshots.ts';
 import type { Config } from '../config/config.ts';
+import type { EventLog } from '../events/event-log.ts';
 import type { Clock } from '../platform/clock.ts';
 import type { DataDirectory } from '../platform/disk/data-directory.ts';
 import type { Logger } from '../platform/logger.ts';
@@ -10,6 +11,7 @@ import type { ShutdownStack } from './shutdown-stack.ts';
 
 interface Ports {
   readonly directory: DataDirectory;
+  readonly log?: EventLog;
   readonly space: string;
   readonly clock: Clock;
   readonly random: Random;
@@ -21,7 +23,7 @@ interface Ports {
  * Any node that may take over an actor needs its snapshot. A cluster therefore uses JetStream, and a standalone node its data directory.
  */
 export async function prepareSnapshots(config: Config, ports: Ports, stack: ShutdownStack): Promise<() => Promise<SnapshotStore>> {
-  const { natsUrl, natsFiles: files, logEngine, logReplicas: replicas } = config;
+  const { natsUrl, natsFiles: files, logEngine, logReplicas } = config;
   const folder = ports.directory.inside('snapshots');
   let shared: KvSnapshots | undefined;
   let opened: Promise<SnapshotStore> | undefined;
@@ -32,6 +34,8 @@ export async function prepareSnapshots(config: Config, ports: Ports, stack: Shut
   async function open(): Promise<SnapshotStore> {
     if (logEngine !== 'lmdb' && natsUrl !== undefined) {
       const { openKvSnapshots } = await import('../actors/snapshots/in-jetstream.ts');
+      // A log with one replica may be on a cluster that has no room for three.
+      const replicas = logReplicas ?? (await ports.log?.replicas?.().catch(() => undefined))?.all;
       shared = await openKvSnapshots({ ...ports, servers: natsUrl, files, replicas, name: 'starling snapshots' });
       try {
         await shared.openBucket();

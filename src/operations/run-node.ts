@@ -20,14 +20,22 @@ import { refuseClusterDirectory } from './cluster/local-cluster.ts';
 import { startErasureScheduler } from './erase/scheduler.ts';
 import { refuseSharedServices } from './recover/isolation.ts';
 import { recordRewind } from '../network/instance/rewinds/record.ts';
-import { applyMoveMarker } from './move/marker.ts';
+import { endCopiedHold, refuseMoved } from './move/marker.ts';
 import { startSnapshotBuilder } from './snapshots/build-if-missing.ts';
 import { applyBackupSetting, checkBackupSetting } from './continuous-backup/setting.ts';
 import { recordPendingRewind } from './backup/pending-rewind.ts';
+import type { Plan } from './remembered-settings/plan.ts';
+import { recallSettings } from './remembered-settings/recall.ts';
+import { recordSettings, recordSettingsLater } from './remembered-settings/record.ts';
+import { openForFederation } from './federation/open-site.ts';
 
 /** A node in this process, with its data directory and control socket. */
 export interface LocalNode {
   readonly node: Node;
+  /** The settings in effect, including those that the site remembers. */
+  readonly config: Config;
+  /** The remembered settings that the start omitted. */
+  readonly kept: Plan['kept'];
   readonly runOperation: ReturnType<typeof createOperations>;
   /** Stops the parts in reverse order, and releases the data directory last. */
   stop(): Promise<void>;
@@ -36,7 +44,8 @@ export interface LocalNode {
 /** The bundled `worker.ts`. */
 const workerProgram = new URL('../../dist/bundle/worker.js', import.meta.url);
 
-export async function runNode(config: Config, roles: readonly Role[], logger: Logger): Promise<LocalNode> {
+/** `job` is the operation for which a command starts a temporary node. */
+export async function runNode(config: Config, roles: readonly Role[], logger: Logger, job?: string): Promise<LocalNode> {
   // Otherwise a client could control the host of links in emails through a request header.
   if (roles.includes('gateway') && config.mail && config.publicUrl === undefined)
     throw new ConfigError('STARLING_MAIL: needs --public-url, the base URL for links in emails');
@@ -45,13 +54,23 @@ export async function runNode(config: Config, roles: readonly Role[], logger: Lo
   const loadNetwork = async () => (await import('../node/network.ts')).loadNetwork(config);
   if (config.logEngine === 'lmdb') await refuseClusterDirectory(config.dataDirectory);
   await refuseSharedServices(config);
+  const location = config.logEngine === 'lmdb' ? { directory: config.dataDirectory } : { space: config.space ?? 'starling' };
+  const allowsMoved = job === 'allow-outbound' || job === 'backup';
+  if ('directory' in location && !allowsMoved) await refuseMoved(location);
+  let plan: Plan = { config, kept: [], events: [] };
+  let unrecorded: Plan['events'] = [];
   let stopBackup: (() => Promise<void>) | undefined;
   const { node, directory, stack } = await launchNode(loadNetwork, config, {
     roles,
     logger,
     // A node that only runs an operation has no gateway.
     workerProgram: roles.includes('gateway') ? workerProgram : undefined,
+    async completeSettings(stores) {
+      plan = await recallSettings(config, stores, { roles, job }, logger);
+      return plan.config;
+    },
     async beforeServing(opened, database, log, started) {
+      if ('space' in location && !allowsMoved) await refuseMoved(location, database);
       // It stops after the gateway and the actors, so that it copies their last commits.
       started.push('continuous backup', () => stopBackup?.());
       await recordPendingRewind(opened.path, log, systemClock);
@@ -63,14 +82,17 @@ export async function runNode(config: Config, roles: readonly Role[], logger: Lo
           logger.warn({ error: String(error) }, 'could not record the loss of the database in the event log: run "starling mark-restored"'),
         );
       });
-      const location = config.logEngine === 'lmdb' ? { directory: opened.path } : { space: config.space ?? 'starling' };
-      if (roles.includes('gateway')) await applyMoveMarker(location, { database, log, clock: systemClock });
+      const ports = { database, log, clock: systemClock };
+      if (roles.includes('gateway')) await endCopiedHold(ports);
       if (roles.includes('gateway')) for (const warning of await outboundWarnings(log)) logger.warn({}, warning);
       const { updateUpgradeExemption } = await import('../network/instance/rate-limits/upgrade.ts');
       const circumstances = { ratesAreSet: config.rates !== undefined, hasMediaStore: await exists(opened.inside('media/incoming')) };
       await updateUpgradeExemption({ database, log, eventTypes, clock: systemClock }, circumstances).catch((error: unknown) =>
         logger.warn({ error: String(error) }, 'could not check whether accounts predate rate limits: the next start tries again'),
       );
+      // A command that only reads, such as a backup before an upgrade, leaves the log as it is.
+      if (roles.length > 0 || job === 'mark-restored') unrecorded = await recordSettings(plan.events, config, ports);
+      if (roles.includes('gateway') && config.federation) await openForFederation(ports);
     },
   });
   try {
@@ -78,13 +100,14 @@ export async function runNode(config: Config, roles: readonly Role[], logger: Lo
       await removeUnusedSnapshots(directory.inside(snapshotFolder), node.readSide.projections, logger);
     // A node without roles runs its operation at once.
     if (roles.length === 0) await waitForCompleteView(node.membership, node.clock);
-    stopBackup = await applyBackupSetting(node, config);
+    if (unrecorded.length > 0) stack.push('record of the settings', recordSettingsLater(unrecorded, node));
+    stopBackup = await applyBackupSetting(node, plan.config);
     const runOperation = createOperations(node);
     const control = await serveControl(directory.controlSocket, runOperation, { logger });
     stack.push('control socket', () => control.close());
     if (roles.includes('gateway') && node.log.editions) stack.push('erasure schedule', startErasureScheduler(node));
     if (roles.includes('actors')) stack.push('builder of actor snapshots', startSnapshotBuilder(node));
-    return { node, runOperation, stop: () => stack.stop() };
+    return { node, config: plan.config, kept: plan.kept, runOperation, stop: () => stack.stop() };
   } catch (error) {
     await stack.stop();
     throw error;

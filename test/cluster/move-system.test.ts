@@ -122,6 +122,8 @@ test('the commands in the manual move a whole system into a cluster and back', s
   expect(manual.match(/(?<=^export )\w+/gm)).toEqual(Object.keys(env));
   const [copy = [], move = [], startNode = [], moveBack = []] = commandsIn(manual);
 
+  // An earlier test has moved this site.
+  await run(['outbound', 'allow', '--data', at('data')]);
   const source = await start('data');
   // Earlier manuals set only NATS_URL.
   expect(await run(copy, { NATS_URL: env.NATS_URL })).toMatch(
@@ -134,6 +136,9 @@ test('the commands in the manual move a whole system into a cluster and back', s
   const output = await run(move, env);
   expect(output).toContain(`starling ${startNode.join(' ')}\n`);
   expect(output).toMatch(new RegExp(/ {2}Event log[^…]+/.exec(manual)![0].replaceAll(/\d+/g, String.raw`\d+`)));
+
+  await expect(start('data')).rejects.toThrow(/has moved to jetstream:moved.*outbound allow/);
+  expect(await run(['import', '--posts', 'examples/posts.csv', '--data', at('data')], {}, 1)).toContain('has moved to jetstream:moved');
 
   const node = await start('node', env, startNode.slice(1));
   expect(await site.inspect(node.url)).toEqual(expected);

@@ -52,6 +52,7 @@ const friend = 'mabel_1948';
 const otherSystemEvents: readonly [stream: string, event: DomainEvent][] = [
   [upgradeExemptionStream, { type: 'UpgradeExemptionSet', exemptBefore: null }],
   [extensionStream, { type: 'RequiredExtensionChanged', name: null }],
+  ['remembered-settings', { type: 'SettingRemembered', name: 'keepDays', value: '30', logId: 'other', location: '/srv/data' }],
   [outboundStream, { type: 'OutboundBlocked' }],
   [outboundStream, { type: 'SiteMovedAway' }],
   [outboundStream, { type: 'OutboundAllowed' }],

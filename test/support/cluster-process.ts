@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { launchStarling } from './starling-process.ts';
+import { launchStarling, openNewSite } from './starling-process.ts';
 import { createTempDir } from './temp-dir.ts';
 import { eventually } from './wait-for.ts';
 
@@ -79,6 +79,7 @@ export async function startCluster(
     await stop();
     throw new Error(`the cluster did not start: ${output()}`, { cause });
   }
+  if ('STARLING_PUBLIC_URL' in variables) await openNewSite(join(directory.path, 'gateway-1'));
   const url = find(/GraphQL +(http:\/\/\S+)\/graphql/);
   const env = { NATS_URL: find(/ NATS_URL=(\S+)/), DATABASE_URL: find(/DATABASE_URL='(.+)'/), STARLING_LOG: 'jetstream' };
 

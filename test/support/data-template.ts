@@ -45,9 +45,14 @@ function claim(folder: string): Promise<boolean> {
 
 async function startOnce(data: string): Promise<void> {
   const config = readConfig({ data, port: '0', internetAccess: 'none' }, {}, false);
-  const { node, stop } = await runNode(config, config.roles, silentLogger);
+  const { node, runOperation, stop } = await runNode(config, config.roles, silentLogger);
   try {
     const { caughtUp, projections, database } = node.readSide!;
+    // Tests also send requests through proxies and to public URLs, which a new site would refuse.
+    await runOperation(
+      { job: 'registration', arguments: { open: true } },
+      { signal: new AbortController().signal, report: () => undefined },
+    );
     const names = projections.map(({ name }) => name);
     if (!(await caughtUp.waitFor(names, (await node.log.tail())!.position, 60_000))) throw new Error('the read models were not built');
     // Otherwise counts would still change during the first moments of a test.

@@ -4,6 +4,8 @@ import { readFile, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
+import { requestOperation } from '../../src/operations/control/client.ts';
+import { controlSocketOf } from '../../src/platform/disk/data-directory.ts';
 import { endWithRunner } from './end-with-runner.ts';
 import { neutralEnvironment } from './neutral-environment.ts';
 import { eventually } from './wait-for.ts';
@@ -24,6 +26,8 @@ export interface StarlingOptions {
   readonly program?: string | undefined;
   /** The uid and gid to run as, if the tests run as root. */
   readonly user?: number;
+  /** Leaves a new site closed to strangers. By default, one with a public URL or a proxy gets open registration. */
+  readonly awaitsSetup?: boolean;
 }
 
 export interface StarlingProcess {
@@ -50,6 +54,8 @@ export interface StarlingProcess {
 export async function startStarling(options: StarlingOptions): Promise<StarlingProcess> {
   const startedAt = performance.now();
   const args = ['start', '--data', options.dataDirectory, '--port', '0', ...(options.args ?? [])];
+  const hasOnlyStrangers = /public.url|trust.proxy/i.test([...args, ...Object.keys(options.env ?? {})].join());
+  const opens = hasOnlyStrangers && !options.awaitsSetup && (options.program ?? thisVersion) === thisVersion;
   const { child, output, ended } = launchStarling(args, options.env, options.program, options.user);
   let exitStatus: number | NodeJS.Signals | undefined;
   void ended.then((outcome) => (exitStatus = outcome));
@@ -66,6 +72,7 @@ export async function startStarling(options: StarlingOptions): Promise<StarlingP
     throw new Error(`Starling did not start: ${output()}`, { cause });
   });
   const url = address[1]!;
+  if (opens) await openNewSite(options.dataDirectory);
   return {
     url,
     graphqlUrl: `${url}/graphql`,
@@ -84,6 +91,15 @@ export async function startStarling(options: StarlingOptions): Promise<StarlingP
       await ended;
     },
   };
+}
+
+/** Opens the registration of a running site, unless a mode has been chosen. */
+export async function openNewSite(dataDirectory: string): Promise<void> {
+  const socket = await controlSocketOf(dataDirectory);
+  const options = { signal: new AbortController().signal, report: () => undefined };
+  const status = await requestOperation(socket, { job: 'members-only', arguments: {} }, options);
+  if ((status as { registrationUndecided?: true }).registrationUndecided)
+    await requestOperation(socket, { job: 'registration', arguments: { open: true } }, options);
 }
 
 export interface Finished {

@@ -142,7 +142,7 @@ const bans: readonly Ban[] = [
     pattern: /\blog\.append\(/,
     instead: 'send a command, or call SiteSetting.change or appendSystemEvent, which check that the log is intact',
     bad: 'await log.append(stream, head, commit);',
-    // The erasure schedule is the first commit of a new log, and a rewind is the first one after a loss.
+    // The creation and the erasure schedule are the first commits of a new log, and a rewind is the first one after a loss.
     except: [
       'src/network/instance/rewinds/record.ts',
       'src/events',
@@ -151,6 +151,7 @@ const bans: readonly Ban[] = [
       'src/operations/recover',
       'src/network/model/settings/system-stream.ts',
       'src/network/instance/erasure/schedule.ts',
+      'src/network/instance/new-site/setting.ts',
     ],
   },
   {

@@ -3,6 +3,8 @@ import { runNode } from '../../src/operations/run-node.ts';
 import { readConfig, type Config } from '../../src/config/config.ts';
 import { silentLogger, type Logger } from '../../src/platform/logger.ts';
 import type { RegistrationMode } from '../../src/network/identity/registration/mode-cache.ts';
+import { createRegistrationModeStore } from '../../src/network/identity/registration/mode-store.ts';
+import { systemStreamsOf } from '../../src/operations/runtime/system-streams.ts';
 import { loadGateway } from '../../src/node/load-gateway.ts';
 import type { Node } from '../../src/node/node.ts';
 import { createShutdownStack, type ShutdownStack } from '../../src/node/shutdown-stack.ts';
@@ -34,6 +36,8 @@ type Options = NonNullable<Parameters<typeof readConfig>[0]> & {
   readonly firstStart?: boolean;
   /** Adds a gateway, for tests of what must hold across gateways. */
   readonly secondGateway?: boolean;
+  /** Leaves a new site closed to strangers. By default, a site on which every client would be one gets open registration. */
+  readonly awaitsSetup?: boolean;
   readonly logger?: Logger;
 };
 
@@ -44,15 +48,21 @@ export async function startWholeSystem({
   livedIn = false,
   firstStart = false,
   secondGateway = false,
+  awaitsSetup = false,
   logger = silentLogger,
   ...settings
 }: Options = {}): Promise<WholeSystem> {
   const folder = await createTempDir('whole');
   const createData = livedIn ? createLivedInData : firstStart ? createFreshData : createEmptySite;
   const data = settings.data ?? (await createData(join(folder.path, 'data')));
-  const config = readConfig({ internetAccess: 'none', port: '0', ...settings, data }, {}, false);
-  const { node, runOperation, stop } = await runNode(config, config.roles, logger);
+  const given = readConfig({ internetAccess: 'none', port: '0', ...settings, data }, {}, false);
+  const { node, config, runOperation, stop } = await runNode(given, given.roles, logger);
   const readSide = node.readSide!;
+  const setRegistration = (way: RegistrationMode) =>
+    runOperation({ job: 'registration', arguments: { way } }, { signal: new AbortController().signal, report: () => undefined });
+  const hasOnlyStrangers = config.publicUrl !== undefined || config.trustedProxies.length > 0;
+  if (hasOnlyStrangers && !awaitsSetup && (await createRegistrationModeStore(systemStreamsOf(node), readSide.database).isUndecided()))
+    await setRegistration('OPEN');
   const stack = createShutdownStack(silentLogger);
   const second = secondGateway ? await startSecondGateway(node, config, stack) : undefined;
   return {
@@ -60,8 +70,7 @@ export async function startWholeSystem({
     urls: second ? [node.url!, second.url] : withoutSecond(node.url!),
     services: (second?.services ?? node.gatewayServices) as JobServices,
     runOperation,
-    setRegistration: (way) =>
-      runOperation({ job: 'registration', arguments: { way } }, { signal: new AbortController().signal, report: () => undefined }),
+    setRegistration,
     async caughtUp() {
       const names = readSide.projections.map(({ name }) => name);
       const tail = await node.log.tail();

@@ -1,5 +1,6 @@
 import { createJetStreamApi, replyTimeoutMs } from '../../events/jetstream/api.ts';
 import { findAbsentReplicas } from '../../events/jetstream/editions/obstacles.ts';
+import { defaultReplicas } from '../../events/jetstream/servers.ts';
 import { limits } from '../../config/limits.ts';
 import { settlesWithin } from '../../platform/clock.ts';
 import { openNatsConnection, type NatsOptions } from '../../platform/nats/nats-connection.ts';
@@ -32,11 +33,14 @@ export interface KvSnapshots extends SnapshotStore {
  * snapshot may win, which only makes recovery slower.
  * @throws {NatsUnreachable}
  */
-export async function openKvSnapshots(options: NatsOptions & BucketOptions): Promise<KvSnapshots> {
+export async function openKvSnapshots(
+  options: NatsOptions & Omit<BucketOptions, 'replicas'> & { readonly replicas: number | undefined },
+): Promise<KvSnapshots> {
   const { clock } = options;
   const connection = await openNatsConnection(options);
+  const replicas = options.replicas ?? defaultReplicas(connection);
   const jetStream = connection.jetstream({ timeout: snapshotTimeoutMs });
-  const bucket = snapshotBucket(await connection.jetstreamManager({ checkAPI: false, timeout: replyTimeoutMs }), options);
+  const bucket = snapshotBucket(await connection.jetstreamManager({ checkAPI: false, timeout: replyTimeoutMs }), { ...options, replicas });
   const requests = createNatsRequests(connection, { clock, timeoutMs: snapshotTimeoutMs });
   const api = createJetStreamApi(requests, clock);
   let current = unknownEpoch;

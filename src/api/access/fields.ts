@@ -3,7 +3,8 @@ import type { ParsedApi, Resolver } from '../../gateway/graphql/schema.ts';
 import type { LiveItem, LiveStream } from '../../gateway/live/live-stream.ts';
 import type { Context } from '../../network/model/context.ts';
 import { anonymousFields, anonymousSiteFields, ownContentFields } from './allowlist.ts';
-import { missingCredentialsError, requiresCredentials } from './policy.ts';
+import { isClosedTo } from '../../network/instance/members-only/setting.ts';
+import { missingCredentialsError } from './policy.ts';
 
 const rootTypes = ['Query', 'Mutation', 'Subscription'];
 
@@ -19,7 +20,7 @@ export function guardFields(api: ParsedApi, backendOnly: boolean): ParsedApi {
   return { ...api, resolvers: [resolvers] };
 }
 
-function* findClosedFields(typeDefs: DocumentNode, backendOnly: boolean): Generator<[type: string, field: string]> {
+export function* findClosedFields(typeDefs: DocumentNode, backendOnly: boolean): Generator<[type: string, field: string]> {
   const composites = readCompositeTypes(typeDefs);
   // The loop also visits the types that it adds.
   const reachable = new Set(rootTypes);
@@ -49,8 +50,8 @@ const isAnonymous = ({ viewerId, hasServerKey }: Context): boolean => viewerId =
 
 function guard(resolver: Resolver): Resolver {
   return (source, args, context, info) => {
-    const { services }: Context = context;
-    if (isAnonymous(context) && requiresCredentials(services)) throw missingCredentialsError(services);
+    const { services, clientInfo }: Context = context;
+    if (isAnonymous(context) && isClosedTo(services, clientInfo)) throw missingCredentialsError(services);
     return resolver(source, args, context, info);
   };
 }

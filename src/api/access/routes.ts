@@ -1,9 +1,12 @@
+import type { IncomingMessage } from 'node:http';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
+import type { ClientInfo } from '../../gateway/context.ts';
 import { findCredentials } from '../../gateway/sessions/credentials.ts';
 import { bearerTokenOf } from '../../gateway/sessions/find-session.ts';
 import type { NetworkServices } from '../../network/model/context.ts';
 import { anonymousRoutes } from './allowlist.ts';
-import { missingCredentialsError, requiresCredentials } from './policy.ts';
+import { isClosedTo } from '../../network/instance/members-only/setting.ts';
+import { missingCredentialsError } from './policy.ts';
 
 declare module 'fastify' {
   interface FastifyContextConfig {
@@ -17,7 +20,7 @@ declare module 'fastify' {
 export const staticRoute = { config: { isStatic: true } };
 
 /** Guards every route that is not on the allowlist. The route's own error handler formats the response. */
-export function guardRoutes(app: FastifyInstance, services: NetworkServices): void {
+export function guardRoutes(app: FastifyInstance, services: NetworkServices, clientInfoOf: (request: IncomingMessage) => ClientInfo): void {
   async function hasSessionOrKey({ headers }: FastifyRequest): Promise<boolean> {
     if (services.serverKeys?.includes(bearerTokenOf(headers.authorization ?? '') ?? '')) return true;
     return (await findCredentials(services, headers)).session !== null;
@@ -25,7 +28,7 @@ export function guardRoutes(app: FastifyInstance, services: NetworkServices): vo
 
   // This stage comes after admission control and the CORS headers, and before the body is read.
   app.addHook('preParsing', (request, _, __, done) => {
-    if (!requiresCredentials(services) || isAllowed(request)) return done();
+    if (!isClosedTo(services, clientInfoOf(request.raw)) || isAllowed(request)) return done();
     const { hasCredentials = hasSessionOrKey } = request.routeOptions.config;
     hasCredentials(request).then((isKnown) => done(isKnown ? null : missingCredentialsError(services)), done);
   });

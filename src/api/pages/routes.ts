@@ -8,7 +8,7 @@ import { translatorOf } from '../../i18n/catalogue.ts';
 import { languageOfTag, type Language } from '../../i18n/text.ts';
 import type { About } from '../../network/instance/about/settings.ts';
 import { aboutPage, frontPage, membersOnlyPage, privacyPage } from './about.ts';
-import { requiresCredentials } from '../access/policy.ts';
+import { isClosedTo } from '../../network/instance/members-only/setting.ts';
 import { staticRoute } from '../access/routes.ts';
 import { html } from '../../platform/html.ts';
 import { createSitePage, type PageContent } from './site-page.ts';
@@ -98,8 +98,11 @@ export async function addSiteRoutes(
   const policy = contentSecurityPolicy(mediaUrl ?? publicUrl);
   const hasSite = existsSync(join(folder, 'index.html'));
   // Crawlers that run scripts need `/graphql`, as the pages do.
-  const robots = (): string => `User-agent: *\nDisallow: ${requiresCredentials(services) ? '/' : '/rest'}\n`;
-  app.get('/robots.txt', (_, reply) => reply.type('text/plain; charset=utf-8').header('cache-control', 'no-cache').send(robots()));
+  const isClosed = (request: FastifyRequest): boolean => isClosedTo(services, clientInfoOf(request.raw));
+  const robots = (request: FastifyRequest): string => `User-agent: *\nDisallow: ${isClosed(request) ? '/' : '/rest'}\n`;
+  app.get('/robots.txt', (request, reply) =>
+    reply.type('text/plain; charset=utf-8').header('cache-control', 'no-cache').send(robots(request)),
+  );
   app.get('/', (request, reply) => {
     // Keep old `/?query=` links working. The redirect is relative, so it works behind a path prefix.
     const { search } = new URL(request.url, 'http://localhost');
@@ -153,7 +156,7 @@ export async function addSiteRoutes(
 
   async function render(request: FastifyRequest, reply: FastifyReply, page: DynamicPage): Promise<FastifyReply> {
     // The page still contains the web client, which shows the profile or post to someone who is logged in.
-    if (backendOnly || membersOnly.isOn) return send(request, reply, 200, membersOnlyPage);
+    if (isClosed(request)) return send(request, reply, 200, membersOnlyPage);
     // Always anonymous, because a browser sends no token when it navigates.
     const context = createNetworkContext(services, null, clientInfoOf(request.raw));
     const { language } = await siteFor(request);
@@ -193,7 +196,7 @@ export async function addSiteRoutes(
           postLength: services.settings.current(postLength),
           isSmallCommunity: services.settings.current(smallCommunity),
         },
-        membersOnly.isOn,
+        membersOnly.isOn || (!backendOnly && isClosed(request)),
       ),
       policy,
     );

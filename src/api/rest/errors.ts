@@ -33,6 +33,8 @@ const statuses: Partial<Record<UserErrorCode, number>> = {
   'cannot-hide-answer': 403,
   'post-not-found': 404,
   'registration-closed': 403,
+  'only-operator': 409,
+  'site-not-set-up': 403,
   'invitation-needed': 403,
   'invitation-invalid': 403,
   'reason-needed': 403,

@@ -4,7 +4,7 @@ import { versionMin } from '../../events/jetstream/server-version.ts';
 import { limits } from '../../config/limits.ts';
 import { createLogger } from '../../platform/logger.ts';
 import { createShutdownStack } from '../../node/shutdown-stack.ts';
-import type { SettingName } from '../../config/settings.ts';
+import { settings as allSettings, type SettingName } from '../../config/settings.ts';
 import { loadExtension } from '../../network/extension/module/load.ts';
 import { checkWebhookTypes } from '../../operations/check-webhook-types.ts';
 import { startBalancer } from '../../operations/cluster/balancer.ts';
@@ -25,6 +25,7 @@ import { UsageError } from '../../config/usage-error.ts';
 import { aborted } from '../terminal/interrupts.ts';
 import { wholeNumber } from '../terminal/whole-number.ts';
 import { describeFederation } from '../output/federation.ts';
+import { refuseMoved } from '../../operations/move/marker.ts';
 import { checkBackupSetting } from '../../operations/continuous-backup/setting.ts';
 
 const settings: readonly SettingName[] = [
@@ -100,6 +101,7 @@ export async function run(args: Arguments, { terminal, clock, interrupts }: Comm
   const natsPort = wholeNumber(args, 'nats-port', 4222, 0, 65_533);
   // A node with invalid settings would be restarted forever.
   if (demo && config.backendOnly) throw new UsageError('--demo and --backend-only cannot be used together');
+  await refuseMoved({ directory: config.dataDirectory });
   checkBackupSetting(config);
   await checkWebhookTypes(config);
   if (config.extension !== undefined) await loadExtension(config.extension);
@@ -118,6 +120,7 @@ export async function run(args: Arguments, { terminal, clock, interrupts }: Comm
 
     const ports = { directory, started, output: terminal, clock, logger, signal: interrupts.signal };
     const servers = await startSharedServers(config, { path: nats.path, ports: natsPorts }, ports, stack);
+    const stated = (name: SettingName) => args.flags[name] ?? environment[allSettings[name].environment] ?? '';
     const gatewayPorts = await startNodes(counts, {
       ...servers,
       directory,
@@ -130,12 +133,13 @@ export async function run(args: Arguments, { terminal, clock, interrupts }: Comm
         STARLING_FEDERATION: String(config.federation),
         STARLING_FEDERATION_ORIGINS: config.federationOrigins.join(),
         STARLING_FEDERATION_BUDGET: String(config.federationBudgetMb),
-        STARLING_REMOTE_CONTENT_DAYS: String(config.remoteContentDays),
         STARLING_REMOTE_MEDIA_CACHE: String(config.remoteMediaCacheMb),
-        STARLING_BACKUP_TO: args.flags.backupTo ?? environment['STARLING_BACKUP_TO'] ?? '',
-        STARLING_BACKUP_DAYS: String(config.backupDays),
-        STARLING_BACKEND_ONLY: String(config.backendOnly),
-        STARLING_INTERNET_ACCESS: (demo ? demoInternetAccess(config.internetAccess) : config.internetAccess).join() || 'none',
+        // A default must not replace the value that the site remembers.
+        STARLING_REMOTE_CONTENT_DAYS: stated('remoteContentDays'),
+        STARLING_BACKUP_TO: stated('backupTo'),
+        STARLING_BACKUP_DAYS: stated('backupDays'),
+        STARLING_BACKEND_ONLY: stated('backendOnly'),
+        ...(demo && { STARLING_INTERNET_ACCESS: demoInternetAccess(config.internetAccess).join() || 'none' }),
       },
     });
     const balancer = await startBalancer(config, gatewayPorts);

@@ -8,7 +8,7 @@ export const spec: CommandSpec = {
   name: 'mark-restored',
   summary: 'Prepare a system that you restored with other tools, such as pg_restore or a disk snapshot, for its first start.',
   notes: [
-    'Run it before you start any node. "starling restore" and "starling recover" do not need it.',
+    'Run it before you start any node. "starling restore" and "starling recover" do not need it. It also lets a site whose database is lost continue with an empty one at another address.',
     'It discards queued email, notifications and activities, and links that work once. Overdue scheduled posts wait for their authors, new posts never get the URLs of lost ones, and no unused image is deleted for a week.',
   ],
 };

@@ -22,10 +22,8 @@ export async function run(args: Arguments, context: CommandContext): Promise<num
       ? '\nRegistration is open, so anyone can become a member. To change that, run "starling registration invited".'
       : '';
   const paused = result.federationPaused ? '\nFederation is paused. Other servers keep the posts that they already have.' : '';
-  return printResult(
-    args,
-    context,
-    result,
-    result.membersOnly ? `Only members can read the site.${warning}${paused}` : 'Anyone can read the site.',
-  );
+  const open = result.undecided
+    ? 'Nobody has chosen yet. Until you run this command with on or off, only members and clients on this machine can read the site.'
+    : 'Anyone can read the site.';
+  return printResult(args, context, result, result.membersOnly ? `Only members can read the site.${warning}${paused}` : open);
 }

@@ -28,7 +28,7 @@ export const spec: CommandSpec = {
   settings: ['replicas', 'extension', 'logLevel'],
   environment: [...serverSettings.filter((name) => name !== 'eventStoreDb'), 'media', 'siteKey'],
   settingDescriptions: {
-    replicas: "number of replicas of the target's event log, if the target is a cluster (default 3)",
+    replicas: "number of replicas of the target's event log, if the target is a cluster (default 3, or 1 on a single NATS server)",
     extension: "the site's extension module, so that its tables are verified too",
     nats: 'comma-separated URLs of the NATS servers for jetstream:SPACE',
     database: "the source's database if it is external, and otherwise an empty database for jetstream:SPACE",
@@ -38,16 +38,16 @@ export const spec: CommandSpec = {
   },
   notes: [
     'The command checks its settings before it copies anything, and fails rather than skip a part. If it is interrupted, run it again.',
-    'Positions, cursors, URLs and sessions stay valid. The source is left in place: delete it once the new system works. If it is started again, it sends nothing until you run "starling outbound allow".',
+    'Positions, cursors, URLs and sessions stay valid. The source is left in place: delete it once the new system works. It refuses to start, unless you abandon the move with "starling outbound allow".',
   ],
 };
 
 export async function run(args: Arguments, { terminal, clock, interrupts }: CommandContext): Promise<number> {
-  const config = readConfig(args.flags, undefined, undefined, { logLevel: 'warn', replicas: '3' });
+  const config = readConfig(args.flags, undefined, undefined, { logLevel: 'warn' });
   const from = await parseSystemAddress(args.positionals[0]!, config);
   const to = await parseSystemAddress(args.positionals[1]!, config);
   await requireSeparate(from, to);
-  if (to.engine === 'cluster' && ![1, 3].includes(config.logReplicas))
+  if (to.engine === 'cluster' && ![1, 3].includes(config.logReplicas ?? 3))
     throw new UsageError('--replicas: "starling cluster" runs 1 or 3 NATS servers');
 
   const ports = { clock, random: systemRandom, logger: createLogger(config.logLevel) };
@@ -70,7 +70,7 @@ export async function run(args: Arguments, { terminal, clock, interrupts }: Comm
     `Start the new system with ${to.engine === 'jetstream' ? 'the same variables and ' : ''}your other settings:`,
     `  ${startCommand(to)}${extension}`,
     '',
-    'Do not start the source again. Erasure does not reach it, so delete it once the new system works.',
+    'Erasure does not reach the source, so delete it once the new system works.',
   ];
   for (const line of lines) terminal.print(line);
   return 0;

@@ -4,7 +4,7 @@ import { limits } from '../../config/limits.ts';
 import { createLogger } from '../../platform/logger.ts';
 import { describePlan } from '../../node/cores/plan.ts';
 import type { Node } from '../../node/node.ts';
-import { roles as allRoles } from '../../config/settings.ts';
+import { roles as allRoles, settings, type SettingName } from '../../config/settings.ts';
 import { demoInternetAccess } from '../../config/internet-access.ts';
 import type { CommandContext } from '../command.ts';
 import type { LocalNode } from '../../operations/run-node.ts';
@@ -28,19 +28,20 @@ export async function runUntilStopped(
   if (wantsDemo && configured.federation)
     throw new ConfigError('--demo: anyone can log in to the simulated accounts, so the demo cannot run with --federation');
   // A demo makes the operations dashboard public.
-  const config: Config = wantsDemo
+  const given: Config = wantsDemo
     ? { ...configured, operators: 'everybody', internetAccess: demoInternetAccess(configured.internetAccess) }
     : configured;
-  requireClusterSettings(config);
-  const logger = createLogger(config.logLevel);
+  requireClusterSettings(given);
+  const logger = createLogger(given.logLevel);
   const [{ needsPersistentDirectory }, { runNode }] = await Promise.all([
     import('../../node/launch.ts'),
     import('../../operations/run-node.ts'),
   ]);
-  terminal.notice(`Starting Starling${needsPersistentDirectory(config, config.roles) ? ` on ${config.dataDirectory}` : ''} …`);
-  const plan = config.roles.includes('gateway') ? describePlan(config) : undefined;
+  terminal.notice(`Starting Starling${needsPersistentDirectory(given, given.roles) ? ` on ${given.dataDirectory}` : ''} …`);
+  const plan = given.roles.includes('gateway') ? describePlan(given) : undefined;
   if (plan !== undefined) terminal.notice(plan);
-  const running = await runNode(config, config.roles, logger);
+  const running = await runNode(given, given.roles, logger);
+  const { config } = running;
   const crash = watchCrashes(terminal);
   const stopping = AbortSignal.any([interrupts.signal, crash.signal]);
   // Exit so that a supervisor can restart the process. Otherwise the node would reject every command from now on.
@@ -54,6 +55,7 @@ export async function runUntilStopped(
     if (terminal.motion) await showInitialLoad(running.node, terminal, stopping);
     const demo = wantsDemo && !stopping.aborted ? await loadDemo(running.node, interrupts.signal) : undefined;
     const extraLines = [
+      ...describeKept(running.kept),
       ...(demo?.welcome ?? []),
       ...(await missingOperators(running.node, config)),
       ...(wantsDemo ? [] : await offerSetup(running, config, stopping)),
@@ -71,12 +73,23 @@ export async function runUntilStopped(
   return crash.exitCode();
 }
 
+function describeKept(kept: LocalNode['kept']): string[] {
+  const assignments = kept.map(({ name, value }) => `${settings[name as SettingName].environment}=${value}`);
+  return kept.length === 0 ? [] : [`Remembered from an earlier start: ${assignments.join(' ')}`];
+}
+
 async function loadDemo(node: Node, signal: AbortSignal) {
-  const [{ startDemo }, { openStudio }] = await Promise.all([
+  const [{ openDemoSite }, { startDemo }, { openStudio }] = await Promise.all([
+    import('../../operations/demo/open-site.ts'),
     import('../../operations/demo/demo.ts'),
     import('../../operations/demo/studio.ts'),
   ]);
-  return startDemo(node, { signal, logger: node.logger, openStudio: (stopping) => openStudio(node, stopping) });
+  return startDemo(node, {
+    signal,
+    logger: node.logger,
+    openSite: () => openDemoSite(node),
+    openStudio: (stopping) => openStudio(node, stopping),
+  });
 }
 
 const videoNeedsMemory = `  Video      off, and so is audio, because transcoding needs a machine with ${limits.videoMemoryBytesMin / 2 ** 20} MiB of memory  (--ffmpeg)`;

@@ -9,7 +9,7 @@ const sourceSettings: readonly SettingName[] = ['log', 'space', 'nats', 'databas
 export function startCommand(address: SystemAddress, unwanted = sourceSettings): string {
   switch (address.engine) {
     case 'jetstream':
-      return `starling start --log jetstream --replicas ${address.replicas} --space ${address.space}`;
+      return `starling start --log jetstream --space ${address.space}`;
     case 'cluster':
       return `starling cluster --data ${shellWord(address.directory)}`;
     case 'lmdb':

@@ -20,6 +20,7 @@ export interface LogPorts extends JetStreamLogOptions {
   readonly requests: NatsRequests;
   readonly api: JetStreamApi;
   readonly descriptor: Descriptor;
+  readonly replicas: number;
   readonly report: ConsumerReport;
   /** Aborts when the whole log is closed. */
   readonly closing: AbortSignal;

@@ -14,7 +14,7 @@ import { createEditions } from './editions/editions.ts';
 import { readAcrossEditions, subscribeAcrossEditions } from './editions/readers.ts';
 import { natsStreamOf, type Descriptor } from './message.ts';
 import type { JetStreamLogOptions } from './options.ts';
-import { assertServerCompatible, watchServers } from './servers.ts';
+import { assertServerCompatible, defaultReplicas, watchServers } from './servers.ts';
 import { openLogStream, startTimeoutMs, type LogStream } from './opening/stream.ts';
 
 /** A read is resent after this long without a reply. This is far above the latency of a busy server. */
@@ -48,10 +48,17 @@ export async function openJetStream(options: JetStreamLogOptions, describeNew: (
   assert(/^[A-Za-z0-9_-]{1,64}$/.test(space), 'a space name must be 1 to 64 characters from A-Z, a-z, 0-9, _ and -');
   const connection = await openNatsConnection(options);
   try {
-    assertServerCompatible(connection.info, replicas);
+    assertServerCompatible(connection.info, replicas ?? 1);
     const requests = createNatsRequests(connection, { clock, timeoutMs: replyTimeoutMs, resendMs });
     const api = createJetStreamApi(requests, clock);
-    const descriptor = await openLogStream({ ...options, api, describeNew, timeoutMs });
+    const descriptor = await openLogStream({
+      ...options,
+      replicas: replicas ?? defaultReplicas(connection),
+      replicasMin: replicas ?? 1,
+      api,
+      describeNew,
+      timeoutMs,
+    });
     assertServerCompatible(connection.info, descriptor.replicas);
     logger.info({ logId: descriptor.id, stream: natsStreamOf(space, descriptor.edition), replicas: descriptor.replicas }, 'event log open');
     return { log: createLog({ connection, requests, api, descriptor }, options), descriptor, api };

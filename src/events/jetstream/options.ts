@@ -8,8 +8,8 @@ export interface JetStreamLogOptions extends NatsOptions {
   readonly eventTypes: EventTypes;
   /** Separates logs that share a NATS cluster. 1 to 64 characters from A-Z, a-z, 0-9, _ and -. */
   readonly space: string;
-  /** The number of servers that store the log. With three, the log survives the loss of one server. */
-  readonly replicas: number;
+  /** The number of servers that store the log. With three, the log survives the loss of one server. See `defaultReplicas`. */
+  readonly replicas: number | undefined;
   readonly clock: Clock;
   readonly logger: Logger;
   readonly metrics?: Pick<Metrics, 'commitsRead'>;

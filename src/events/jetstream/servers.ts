@@ -9,6 +9,14 @@ import { isOlder, versionMin, versionMinReplicated } from './server-version.ts';
 const lateReplyMs = 100;
 
 /**
+ * The replicas of a new stream. A cluster gets three even while fewer servers are up, because a stream that silently began with one would
+ * be lost with that server.
+ */
+export function defaultReplicas({ info }: Pick<NatsConnection, 'info'>): number {
+  return info?.cluster ? 3 : 1;
+}
+
+/**
  * Checks only the connected server, not the rest of the cluster.
  * @throws {LogUnavailable} with a suggested fix.
  */

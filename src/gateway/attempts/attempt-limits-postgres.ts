@@ -4,7 +4,6 @@ import { limits } from '../../config/limits.ts';
 import type { Database, Queryable } from '../../projections/postgres/database.ts';
 import type { Attempt, AttemptLimits } from './attempt-limits.ts';
 import { clientSubnet } from './client-network.ts';
-import { isRegistrationOpen } from '../sessions/operator-locks.ts';
 import type { Siblings } from '../siblings.ts';
 import { createLoginQueue } from './login-queue.ts';
 
@@ -82,8 +81,6 @@ export function createPostgresAttemptLimits(ports: {
         for (const each of loginCounters(handle, address)) await decrement(db, each);
       });
     },
-
-    isRegistrationOpen: () => isRegistrationOpen(database),
 
     register: (address) => count([counter(limits.registrationsPerAddressMax, 'register', clientSubnet(address))]),
 

@@ -26,5 +26,4 @@ export interface AttemptLimits {
   app(address: string): Promise<Attempt>;
   /** Counts a report that this user is about to send. */
   report(userId: UserId): Promise<Attempt>;
-  isRegistrationOpen(): Promise<boolean>;
 }

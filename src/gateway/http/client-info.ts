@@ -2,6 +2,7 @@ import type { IncomingMessage } from 'node:http';
 import { isIP } from 'node:net';
 import proxyAddr from '@fastify/proxy-addr';
 import type { ClientInfo } from '../context.ts';
+import { isLocalClient } from './local-client.ts';
 import { parseUrl } from '../../text/parse-url.ts';
 import { plainAddress, type TrustedProxies } from '../../config/addresses/trusted-proxies.ts';
 
@@ -20,6 +21,10 @@ export class HttpClientInfo implements ClientInfo {
 
   get address(): string {
     return clientAddress(this.#request, this.#options.trustedProxies);
+  }
+
+  get isLocal(): boolean {
+    return isLocalClient(this.#request, this.#options);
   }
 
   get userAgent(): string | undefined {

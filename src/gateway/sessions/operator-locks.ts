@@ -8,15 +8,6 @@ import type { Database, Queryable } from '../../projections/postgres/database.ts
 
 export const closedKey = createHash('sha256').update('registration closed').digest();
 
-export async function isRegistrationOpen(database: Database): Promise<boolean> {
-  const rows = await database.query({
-    name: 'find-closed-registration',
-    text: 'select from starling.log_in_attempts where key = $1',
-    values: [closedKey],
-  });
-  return rows.length === 0;
-}
-
 /** `kind` is an application-defined registration mode. */
 export async function closeRegistration(database: Queryable, kind = 0): Promise<void> {
   const text =

@@ -6,6 +6,7 @@ import { limits } from '../../config/limits.ts';
 import { createLogLimiter } from '../../platform/log-limiter.ts';
 import type { ClientInfo, GatewayServices } from '../context.ts';
 import { clientAddress, publicUrlOf } from '../http/client-info.ts';
+import { isLocalClient } from '../http/local-client.ts';
 import type { Origins } from '../http/origins.ts';
 import type { TrustedProxies } from '../../config/addresses/trusted-proxies.ts';
 import { shareOf } from '../siblings.ts';
@@ -67,6 +68,7 @@ export function attachWebSocket(server: Server, options: WebSocketOptions): { cl
       address: clientAddress(request, options.trustedProxies),
       publicUrl: publicUrlOf(request, services.publicUrl),
       userAgent: request.headers['user-agent'],
+      isLocal: isLocalClient(request, { trustedProxies: options.trustedProxies, publicUrl: services.publicUrl }),
     };
     const finishUpgrade = (createHandler: HandlerFactory | number) => {
       if (typeof createHandler === 'number') rejectUpgrade(stream, createHandler);

@@ -25,6 +25,7 @@ import type { NodeService } from './worker.ts';
 // have no durable state.
 
 interface Ports {
+  readonly config: Config;
   readonly nodeId: string;
   readonly space: string;
   readonly eventTypes: EventTypes;
@@ -43,7 +44,7 @@ const stopMs = limits.drainMs + 4_000;
 export type Workers = ReturnType<typeof forkWorkers>;
 
 /** Forks the workers early, so that they load their modules while the rest of the node starts. They then wait for a `start` call. */
-export function forkWorkers(program: URL, plan: Plan, config: Config, clock: Clock, stack: ShutdownStack) {
+export function forkWorkers(program: URL, plan: Plan, clock: Clock, stack: ShutdownStack) {
   const projectionWorker = forkWorker(program, 'projections', clock);
   const gateways = Array.from({ length: plan.gateways }, () => forkWorker(program, 'gateway', clock));
   const all = [projectionWorker, ...gateways];
@@ -51,7 +52,7 @@ export function forkWorkers(program: URL, plan: Plan, config: Config, clock: Clo
 
   async function start(forked: Forked, target: DatabaseTarget, connections: number, ports: Ports) {
     const { pipe, worker } = forked;
-    const { nodeId, space } = ports;
+    const { config, nodeId, space } = ports;
     serveLog(pipe, ports.log, ports.eventTypes);
     serveTransport(pipe, ports.bareTransport);
     // If a worker is slow, reuse its previous values. A counter that decreased would look like a restart.
@@ -93,7 +94,7 @@ export function forkWorkers(program: URL, plan: Plan, config: Config, clock: Clo
     /** Resolves when all gateways are listening. */
     async startGateways(target: DatabaseTarget, node: NodeService, ports: Ports): Promise<{ readonly url: string } | undefined> {
       await Promise.all(gateways.map(({ loaded }) => loaded));
-      stack.push('gateways', () => Promise.all(gateways.map((each) => stop(each, config.stopDelayMs + stopMs))));
+      stack.push('gateways', () => Promise.all(gateways.map((each) => stop(each, ports.config.stopDelayMs + stopMs))));
       const pipes = gateways.map(({ pipe }) => pipe);
       for (const pipe of pipes) {
         pipe.serve('node', node);

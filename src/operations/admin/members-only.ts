@@ -1,5 +1,5 @@
 import { getRegistrationMode } from '../../network/identity/registration/service/mode.ts';
-import { membersOnlySetting, writeMembersOnly } from '../../network/instance/members-only/setting.ts';
+import { areReadersUndecided, membersOnlySetting, writeMembersOnly } from '../../network/instance/members-only/setting.ts';
 import { booleanArg, defineOperation, optional } from '../runtime/operation.ts';
 import { asOperator } from './as-operator.ts';
 import { systemStreamsOf } from '../runtime/system-streams.ts';
@@ -12,10 +12,13 @@ export const membersOnlyOperation = defineOperation(
     const { value: isOn } = await (enabled === undefined
       ? membersOnlySetting.read(node.log)
       : writeMembersOnly(systemStreamsOf(node), enabled));
+    const caller = asOperator(node, context);
     return {
       membersOnly: isOn,
+      ...((await areReadersUndecided(node.log)) && { undecided: true }),
       ...(isOn && node.federationSettings.federation && { federationPaused: true }),
-      registration: await getRegistrationMode(asOperator(node, context)),
+      registration: await getRegistrationMode(caller),
+      ...((await caller.services.registrationMode.isUndecided()) && { registrationUndecided: true }),
     };
   },
 );

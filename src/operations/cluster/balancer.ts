@@ -1,4 +1,5 @@
-import { connect, createServer, type Socket } from 'node:net';
+import { connect, createServer, isIPv4, type Socket } from 'node:net';
+import { plainAddress } from '../../config/addresses/trusted-proxies.ts';
 
 /** Idle timeout for a client that still has data to read after the gateway closed the connection. */
 const lingerMs = 10_000;
@@ -50,7 +51,7 @@ export async function startBalancer(address: { host: string; port: number }, tar
 
 function forward(client: Socket, [port, ...others]: readonly number[]): void {
   if (port === undefined) return void client.destroy();
-  const target = connect({ port, host: '127.0.0.1', timeout: connectTimeoutMs });
+  const target = connect({ port, host: '127.0.0.1', localAddress: sourceFor(client), timeout: connectTimeoutMs });
   let connected = false;
   const onFailure = (): void => {
     target.destroy();
@@ -67,6 +68,13 @@ function forward(client: Socket, [port, ...others]: readonly number[]): void {
     target.on('close', () => finish(client, target.readableEnded));
     client.pipe(target).pipe(client);
   });
+}
+
+/** A gateway of a new site admits the clients of its own machine, so other clients must not appear to come from 127.0.0.1. */
+function sourceFor({ remoteAddress = '', localAddress = '' }: Socket): string {
+  if (['127.0.0.1', '::1'].includes(plainAddress(remoteAddress))) return '127.0.0.1';
+  const arrival = plainAddress(localAddress);
+  return isIPv4(arrival) && arrival !== '127.0.0.1' ? arrival : '127.0.0.2';
 }
 
 /** After the gateway has closed, lets a slow client read the remaining bytes, such as a WebSocket close reason. */

@@ -23,7 +23,6 @@ export async function applyBackupSetting(node: Node, config: Config): Promise<((
   await rm(node.directory.inside(stagingFolder), { recursive: true, force: true });
   if (!node.roles.includes('gateway')) return undefined;
   if (config.backupTo) return (await import('./service.ts')).startContinuousBackup(node, config.backupTo, config);
-  const location = await forgetProgress(requireReadSide(node).database);
-  if (location) node.logger.warn({ location }, 'STARLING_BACKUP_TO is no longer set, so that backup is not updated and does not expire');
+  await forgetProgress(requireReadSide(node).database);
   return undefined;
 }

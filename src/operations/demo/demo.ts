@@ -21,6 +21,8 @@ export interface Demo {
 interface DemoOptions {
   readonly signal: AbortSignal;
   readonly logger: Logger;
+  /** Called once the system is known to be a demo. */
+  readonly openSite?: () => Promise<void>;
   /** Without a studio, the demo has only text. */
   readonly openStudio?: (signal: AbortSignal) => Promise<Studio | undefined>;
 }
@@ -48,6 +50,7 @@ export async function startDemo(node: DemoNode, options: DemoOptions): Promise<D
   const isNew = histories.every((commits) => commits.length <= 1);
   const [examples, passwordHash] = await Promise.all([readExamples(), hashPassword(password)]);
   try {
+    await options.openSite?.();
     // This also runs on later starts, because an earlier one may have stopped before all users were registered.
     await forEachConcurrently(handles, (handle) =>
       town.send(handle, { type: 'RegisterUser', handle: parseHandle(handle)!, name: people[handle][0], passwordHash }),

@@ -25,7 +25,7 @@ const pollMs = 50;
  * @throws {DirectoryInUse}
  */
 export async function startClusterServers(path: string, config: Config, ports: LogPorts, stack: ShutdownStack): Promise<SystemLocation> {
-  const count = countNatsServers(path) ?? config.logReplicas;
+  const count = countNatsServers(path) ?? config.logReplicas ?? 3;
   const binary = findNatsServer(readProgramSearch(), count === 1 ? versionMin : undefined);
   if (!('path' in binary))
     throw new OperationFailed('NO_NATS_SERVER', `${binary.problem}: install nats-server, or set STARLING_NATS_SERVER to its path`);

@@ -24,7 +24,7 @@ export type LogAddress =
 interface NatsServers {
   readonly servers: readonly string[];
   readonly files: NonNullable<NatsOptions['files']>;
-  readonly replicas: number;
+  readonly replicas: number | undefined;
 }
 
 export interface LogPorts {

@@ -7,7 +7,7 @@ import { replaceTables, writeCopiedTables } from '../log-copy/copied-tables.ts';
 import { copyFiles } from '../log-copy/copy-images.ts';
 import { copyLog } from '../log-copy/copy-log.ts';
 import { openCopyTarget } from '../log-copy/log-address.ts';
-import { requireSystem, type SystemAddress } from '../log-copy/system-location.ts';
+import { nameOfSystem, requireSystem, type SystemAddress } from '../log-copy/system-location.ts';
 import { isRecovered, markRecovered } from '../recover/isolation.ts';
 import type { MoveContext } from './context.ts';
 import { requireSpace } from './require-space.ts';
@@ -52,7 +52,7 @@ export async function moveSystem(from: SystemAddress, to: SystemAddress, context
   });
   try {
     const verified = await verifyMove(source, target, projections, context);
-    await markMoved(source);
+    await markMoved(source, nameOfSystem(to));
     return { ...verified, media: target.media };
   } catch (error) {
     await withTargetLog((copy) => copy.begin()).catch((cause: unknown) =>

@@ -4,6 +4,7 @@ import { systemClock, type Clock } from '../../../src/platform/clock.ts';
 import { newLogId, type UserId } from '../../../src/events/ids.ts';
 import { createPostgresAttemptLimits, deleteOldAttempts } from '../../../src/gateway/attempts/attempt-limits-postgres.ts';
 import { closeRegistration, clearLockouts, openRegistration } from '../../../src/gateway/sessions/operator-locks.ts';
+import { readCachedMode } from '../../../src/network/identity/registration/mode-cache.ts';
 import { createPostgresSessions } from '../../../src/gateway/sessions/sessions-postgres.ts';
 import type { Session } from '../../../src/gateway/sessions/sessions.ts';
 import { limits } from '../../../src/config/limits.ts';
@@ -435,12 +436,12 @@ describe('login attempts', () => {
     await closeRegistration(databases[0]!);
     await here.logIn('ada', '192.0.2.1');
     await deleteOldAttempts(databases[0]!, Date.now() + limits.logInWindowMs + 1_000);
-    expect([await count(), await here.isRegistrationOpen()]).toEqual([1, false]);
+    expect([await count(), await readCachedMode(databases[0]!)]).toEqual([1, 'CLOSED']);
     await here.logIn('ada', '192.0.2.1');
     expect(await clearLockouts(databases[0]!, Date.now())).toBe(false);
-    expect([await count(), await here.isRegistrationOpen()]).toEqual([1, false]);
+    expect([await count(), await readCachedMode(databases[0]!)]).toEqual([1, 'CLOSED']);
     await openRegistration(databases[0]!);
-    expect(await here.isRegistrationOpen()).toBe(true);
+    expect(await readCachedMode(databases[0]!)).toBe('OPEN');
   });
 
   test('store neither handles nor IP addresses', async () => {

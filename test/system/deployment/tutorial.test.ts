@@ -98,12 +98,12 @@ test('the tutorial sets up a site with TLS, email, an operator and a working bac
   expect(link.host).toBe(domain);
   expect(await mutate('confirmEmail', `token: "${link.hash.slice(1)}"`)).toEqual([]);
 
-  // The session, the operator's powers, the email address and the registration mode survive the restore.
+  // The session, the operator's powers and the email address survive the restore.
   await followUntil('starlingctl restore');
   expect(await graphql('{ moderation { waiting } }', token)).toEqual({ moderation: { waiting: 0 } });
   expect(await mutate('login', `handle: "ada@example.org", password: "${password}"`)).toEqual([]);
   const newUser = 'handle: "ben", password: "correct horse"';
-  expect(await mutate('register', newUser)).toEqual([{ code: 'invitation-needed' }]);
+  expect(await mutate('register', newUser)).toEqual([{ code: 'site-not-set-up' }]);
 
   const invitation = new URL(await followUntil('invitation create')).hash.slice(1);
   expect(await mutate('register', `${newUser}, invitation: "${invitation}"`)).toEqual([]);

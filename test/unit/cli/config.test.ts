@@ -23,7 +23,7 @@ describe('readConfig', () => {
       media: { folder: resolve('data', 'media') },
       roles: ['gateway', 'actors', 'projections'],
       logEngine: 'lmdb',
-      logReplicas: 1,
+      stated: [],
       eventStoreDbUrl: undefined,
       natsFiles: {},
       host: '127.0.0.1',

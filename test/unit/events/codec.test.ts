@@ -15,6 +15,8 @@ import type { PostId } from '../../../src/network/model/values/post-id.ts';
 import type { DecisionId } from '../../../src/network/moderation/decisions/events.ts';
 import type { ReportId } from '../../../src/network/model/values/report-id.ts';
 import { limits } from '../../../src/config/limits.ts';
+import { creationStream } from '../../../src/network/instance/new-site/events.ts';
+import { rememberedSettingsStream } from '../../../src/network/instance/remembered-settings/events.ts';
 import { outboundStream } from '../../../src/network/instance/outbound/events.ts';
 import type { ConversationId, MessageId } from '../../../src/network/messaging/direct-messages/events.ts';
 import { erasureStreams } from '../../../src/network/instance/erasure/events.ts';
@@ -278,6 +280,17 @@ const version1: Record<
   MembersOnlyDisabled: [
     `[1,"members-only",3,8,1763700000123,null,[["MembersOnlyDisabled",1]]]`,
     { ...recordedOf({ type: 'MembersOnlyDisabled' }), stream: membersOnlyStream },
+  ],
+  SiteCreated: [
+    `[1,"creation",3,8,1763700000123,null,[["SiteCreated",1]]]`,
+    { ...recordedOf({ type: 'SiteCreated' }), stream: creationStream },
+  ],
+  SettingRemembered: [
+    `[1,"remembered-settings",3,8,1763700000123,null,[["SettingRemembered",1,"backupTo","/mnt/backup","log","/srv/data"]]]`,
+    {
+      ...recordedOf({ type: 'SettingRemembered', name: 'backupTo', value: '/mnt/backup', logId: 'log', location: '/srv/data' }),
+      stream: rememberedSettingsStream,
+    },
   ],
   SiteMovedAway: [
     `[1,"outbound",3,8,1763700000123,null,[["SiteMovedAway",1]]]`,
@@ -1228,6 +1241,8 @@ describe('the codec', () => {
       MembersOnlyEnabled: [],
       MembersOnlyDisabled: [],
       OutboundAllowed: [],
+      SiteCreated: [],
+      SettingRemembered: [],
       SiteMovedAway: [],
       SiteRewound: [],
       SiteResumed: [],

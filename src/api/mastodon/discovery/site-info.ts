@@ -1,5 +1,6 @@
 import { getRegistrationMode } from '../../../network/identity/registration/service/mode.ts';
 import { imageUrlsOf } from '../../../network/instance/about/about.ts';
+import { isShownAsMembersOnly } from '../../../network/instance/members-only/service.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { getSiteCounts } from '../../../network/monitoring/statistics/site-counts.ts';
 import { readVersion } from '../../../platform/version.ts';
@@ -33,7 +34,7 @@ export async function readSiteInfo(context: Context) {
     uploadLimits,
     version,
     root: clientInfo.publicUrl,
-    isMembersOnly: services.membersOnly.isOn,
+    isMembersOnly: isShownAsMembersOnly(context),
     hasAllowList: services.federation?.domains.isAllowList ?? false,
     ...registration,
   };

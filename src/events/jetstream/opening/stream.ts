@@ -37,7 +37,10 @@ export interface LogStream extends Descriptor {
 export interface LogStreamOptions {
   readonly api: JetStreamApi;
   readonly space: string;
+  /** For a new stream. */
   readonly replicas: number;
+  /** For an existing stream. */
+  readonly replicasMin: number;
   readonly clock: Clock;
   readonly logger: Logger;
   /** How long to wait for servers that are just starting. */
@@ -65,7 +68,7 @@ export async function openLogStream(options: LogStreamOptions): Promise<LogStrea
         await clock.sleep(startRetryMs);
         continue;
       }
-      assertStreamUsable(info, { ...options, stream });
+      assertStreamUsable(info, { ...options, replicas: options.replicasMin, stream });
       const descriptor = await findOrCreateDescriptor(options, edition);
       const { num_replicas: replicas, metadata } = info.config;
       await assertReplicasAgree({ ...options, stream, last: info.state.last_seq, leader: info.cluster?.leader, replicas });

@@ -9,6 +9,22 @@ export const loginErrorTexts = {
     ja: 'このサイトはメンバー限定です。続けるにはログインしてください。',
     ar: 'هذا الموقع للأعضاء فقط. سجّل الدخول للمتابعة.',
   },
+  'error.siteNotSetUp': {
+    en: 'This site has not been set up yet. Its admin can do that with the link from “starling setup”.',
+    de: 'Diese Website ist noch nicht eingerichtet. Ihr Admin kann das mit dem Link von „starling setup“ tun.',
+    es: 'Este sitio aún no está configurado. Su administrador puede hacerlo con el enlace de «starling setup».',
+    fr: 'Ce site n’est pas encore configuré. Son administrateur peut le faire avec le lien de « starling setup ».',
+    ja: 'このサイトはまだ設定されていません。管理者は「starling setup」のリンクから設定できます。',
+    ar: 'لم يتم إعداد هذا الموقع بعد. يمكن لمسؤوله إعداده عبر الرابط الذي يعرضه الأمر «starling setup».',
+  },
+  'error.onlyOperator': {
+    en: 'You are the only admin of this site. Before you delete your account, send someone else a link from “starling setup”.',
+    de: 'Du bist der einzige Admin dieser Website. Sende jemandem einen Link von „starling setup“, bevor du dein Konto löschst.',
+    es: 'Eres el único administrador de este sitio. Antes de eliminar tu cuenta, envía a otra persona un enlace de «starling setup».',
+    fr: 'Tu es le seul administrateur de ce site. Avant de supprimer ton compte, envoie à quelqu’un un lien de « starling setup ».',
+    ja: 'このサイトの管理者はあなただけです。アカウントを削除する前に、「starling setup」のリンクを他の人に送ってください。',
+    ar: 'أنت المسؤول الوحيد عن هذا الموقع. قبل حذف حسابك، أرسل إلى شخص آخر رابطًا من الأمر «starling setup».',
+  },
   'error.wrongCredentials': {
     en: 'Incorrect username or password.',
     de: 'Nutzername oder Passwort ist falsch.',

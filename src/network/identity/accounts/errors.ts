@@ -8,6 +8,7 @@ export const accountErrors = {
   'not-federating': serverMessage('error.notFederating'),
   'account-local-only': serverMessage('error.localOnly'),
   'last-way-in': serverMessage('error.lastLoginMethod'),
+  'only-operator': serverMessage('error.onlyOperator'),
   'wrong-recovery-code': serverMessage('error.wrongRecoveryCode'),
   'handle-invalid': serverMessage('error.handleInvalid', { max: limits.handleLengthMax }),
   'password-too-short': serverMessage('error.passwordTooShort', { min: limits.passwordLengthMin }),

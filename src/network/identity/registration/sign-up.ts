@@ -14,6 +14,7 @@ import type { RegisterUser } from '../accounts/commands.ts';
 import { createApplication, findApplication, removeApplication, type Applicant, type Application } from './applications.ts';
 import { isInvited, redeemInvitation } from './invitations/store.ts';
 import { notifyStaffOfApplication } from './mails.ts';
+import { isStranger } from '../../instance/new-site/strangers.ts';
 import { smallCommunity } from '../../instance/small-community/setting.ts';
 import { rethrowAsApiError } from '../../model/settings/append-failure.ts';
 
@@ -51,10 +52,12 @@ export async function signUp(context: Context, request: SignUpRequest): Promise<
   // Validated first, so that a malformed id does not use up an invitation.
   parseClientCommandId(commandId);
   const userId = userIdOf(handle, services.namespace);
-  const [mode, application] = await Promise.all([
+  const [chosenMode, isAwaitingSetup, application] = await Promise.all([
     request.admitted ? 'OPEN' : services.registrationMode.read(),
+    !request.admitted && isStranger(context) && services.registrationMode.isUndecided(),
     findApplication(services, handle),
   ]);
+  const mode = isAwaitingSetup && chosenMode === 'OPEN' ? 'INVITED' : chosenMode;
   const code = invitation && mode !== 'CLOSED' && (await isInvited(services, invitation, userId)) ? invitation : undefined;
   // Invitations have their own limit, and a whole school may share one IP address.
   const countAttempt = async () =>
@@ -71,6 +74,7 @@ export async function signUp(context: Context, request: SignUpRequest): Promise<
   if (mode === 'CLOSED') return fail('registration-closed');
   const mustApply = mode !== 'OPEN' && !code;
   if (mustApply && invitation) return invitationInvalid();
+  if (mustApply && isAwaitingSetup) return fail('site-not-set-up');
   if (mustApply && mode === 'INVITED') return fail('invitation-needed', 'invitation');
   if (mustApply && request.hasPendingApplication) return fail('application-pending');
   if (mustApply && reason === '') return fail('reason-needed', 'reason');

@@ -65,7 +65,7 @@ export async function saveProgress(db: Queryable, { location, holder, leaseMs, p
   return saved.length > 0;
 }
 
-/** For a server that starts without the setting. Returns the former location, unless another gateway is still writing to it. */
+/** For a server whose backup has been turned off. Returns the former location, unless another gateway is still writing to it. */
 export async function forgetProgress(db: Queryable): Promise<string | undefined> {
   const text = 'delete from starling.continuous_backup where lease_ends <= now() returning location';
   return (await db.query<{ location: string }>({ text }))[0]?.location;

@@ -2,6 +2,7 @@ import { limits } from '../../../config/limits.ts';
 import { WrongExpectedVersion, type EventLog } from '../../../events/event-log.ts';
 import type { Clock } from '../../../platform/clock.ts';
 import type { SystemStreamPorts } from '../../model/settings/system-stream.ts';
+import { creationStream } from '../new-site/events.ts';
 import { erasureStreams } from './events.ts';
 import { FollowedSetting } from '../../model/settings/site-setting.ts';
 
@@ -53,9 +54,11 @@ export async function setSchedule(ports: SystemStreamPorts, intervalMs: number |
   );
 }
 
-/** Gives an empty log the default schedule. */
+/** Gives the default schedule to a log that records nothing but its creation. */
 export async function scheduleNewLog(log: EventLog, clock: Clock): Promise<void> {
-  if (!supportsOnlineErasure(log) || (await log.tail()) !== undefined) return;
+  if (!supportsOnlineErasure(log)) return;
+  const tail = await log.tail();
+  if (tail !== undefined && (tail.position.commit > 1 || (await log.head(creationStream)) === 'no-stream')) return;
   const event = { type: 'ErasureScheduled', intervalMs: limits.erasureIntervalMsDefault, graceMs: limits.erasureGraceMsDefault } as const;
   await log.append(stream, 'no-stream', { time: clock.now(), events: [event] }).catch((error: unknown) => {
     if (!(error instanceof WrongExpectedVersion)) throw error;

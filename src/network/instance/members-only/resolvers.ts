@@ -1,9 +1,9 @@
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
-import { setMembersOnly } from './service.ts';
+import { isShownAsMembersOnly, setMembersOnly } from './service.ts';
 
 export const resolvers = {
   About: {
-    membersOnly: (_, __, { services }) => services.membersOnly.isOn,
+    membersOnly: (_, __, context) => isShownAsMembersOnly(context),
   },
 
   Mutation: {

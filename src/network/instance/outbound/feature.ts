@@ -1,11 +1,11 @@
 import type { Feature } from '../../model/feature.ts';
 import { outboundEvents } from './events.ts';
 import { outboundBlock, type OutboundGate } from './gate.ts';
-import { movedSpacesTable } from './table.ts';
+import { movedSpacesTable, moveTargetColumn } from './table.ts';
 
 export const outboundFeature: Feature<'outbound'> = {
   events: outboundEvents,
-  state: { migrations: [movedSpacesTable], tables: [] },
+  state: { migrations: [movedSpacesTable, moveTargetColumn], tables: [] },
   settings: [outboundBlock],
   export: { noneBecause: 'it stores nothing about users' },
 };

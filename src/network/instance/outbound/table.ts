@@ -6,3 +6,9 @@ export const movedSpacesTable: StateTableSql = {
   schema: 'starling',
   sql: 'create table if not exists starling.moved_spaces (space text primary key)',
 };
+
+export const moveTargetColumn: StateTableSql = {
+  name: 'targets of moves',
+  schema: 'starling',
+  sql: 'alter table starling.moved_spaces add column if not exists target text',
+};

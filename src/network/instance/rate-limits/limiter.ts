@@ -68,8 +68,6 @@ const messageIds = {
   commands: 'error.actionRateLimit',
 } as const;
 
-const loopback = /^(?:(?:::ffff:)?127\.|::1$)/;
-
 export function startRateLimiter(ports: Ports, { rates, publicUrl }: Settings): RateLimiter {
   if (rates === 'off') return { limitUpload: (_, upload) => upload(), stop: async () => undefined };
   const { perHour, newDays } = rates ?? defaultRates;
@@ -133,8 +131,7 @@ export function startRateLimiter(ports: Ports, { rates, publicUrl }: Settings): 
     return settle(charges, send, isNewlyAccepted);
   }
 
-  const appliesTo = ({ viewerId, clientInfo }: GatewayContext) =>
-    viewerId !== null && !(exemptsLoopback && loopback.test(clientInfo.address));
+  const appliesTo = ({ viewerId, clientInfo }: GatewayContext) => viewerId !== null && !(exemptsLoopback && clientInfo.isLocal);
 
   return {
     gate: (context, command, send) => (appliesTo(context) ? sendLimited(context as Context, command, send) : send(command)),

@@ -39,6 +39,11 @@ export class CurrentSettings {
     return stored ? stored.value : setting.untilLoaded;
   }
 
+  /** Whether the setting has never been changed, or has not been loaded yet. */
+  isUnset(setting: AnyFollowedSetting): boolean {
+    return !this.#entryOf(setting).stored?.revision;
+  }
+
   /**
    * Brings one setting up to date with the log.
    * @throws {LogUnavailable}

@@ -5,6 +5,11 @@ import { beforeEach, expect, onTestFinished, test } from 'vitest';
 import { guardFields } from '../../../../src/api/access/fields.ts';
 import { guardRoutes } from '../../../../src/api/access/routes.ts';
 import { createSchema } from '../../../../src/gateway/graphql/schema.ts';
+import {
+  accountStatusQuery,
+  appealMutation,
+  deleteSuspendedAccountMutation,
+} from '../../../../web/site/moderation/account-status/operations.generated.ts';
 import { gql, gqlResponse } from '../../../support/graphql-client.ts';
 import { download } from '../../../support/images.ts';
 import { password } from '../../../support/lived-in/people.ts';
@@ -147,8 +152,24 @@ test('new operations, nested objects and routes are closed without any declarati
 
   const app = fastify();
   onTestFinished(() => app.close());
-  guardRoutes(app, services);
+  guardRoutes(app, services, () => ({ address: '', publicUrl: '' }));
   app.get('/added', () => 'secret');
   expect((await app.inject('/added')).body).toContain('members only');
   expect((await app.inject({ url: '/added', headers: { authorization: `Bearer ${site.mod.token}` } })).body).toBe('secret');
+});
+
+test('a suspended member reads the reason, appeals and deletes their account', async () => {
+  const ada = await join();
+  await decide(site.mod, ada, 'SUSPEND');
+  const ask = (document: string, variables = {}) => gql(site.system.urls[0], document, variables);
+  const { pass } = (await ask(`mutation { login(input: { handle: "${ada.handle}", password: "${password}" }) { pass } }`)).login;
+  const { standing } = await ask(accountStatusQuery, { pass });
+  expect(standing).toMatchObject({ suspended: true, history: [{ words: 'Please stop.', channel: null }] });
+  const input = { decisionId: standing.history[0].decisionId, words: 'It was not.', pass };
+  expect((await ask(appealMutation, { input })).result.userErrors).toEqual([]);
+  expect((await ask(deleteSuspendedAccountMutation, { input: { pass } })).result.userErrors).toEqual([]);
+});
+
+test('the only operator cannot delete their account', async () => {
+  expect(await site.root.act('deleteAccount', `password: "${password}"`)).toBe('only-operator');
 });

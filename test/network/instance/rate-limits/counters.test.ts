@@ -19,7 +19,7 @@ function account(flags: Parameters<typeof readConfig>[0], address: string) {
   const row = { createdAt: clock.now() };
   const context = {
     viewerId: 'ada',
-    clientInfo: { address },
+    clientInfo: { address, isLocal: /127\.0\.0\.1$|^::1$/.test(address) },
     services: { database: { query: async () => [] } },
     loaders: { users: { load: async () => row } },
   } as never;

@@ -46,7 +46,7 @@ function AccessForm({ about, publicTimeline }: SetupAccessQuery) {
         onChange={(membersOnly) => choose({ ...chosen, membersOnly, ...(isNew && { smallCommunity: membersOnly }) })}
         isRegistrationOpen={chosen.joining === 'OPEN'}
       />
-      {about.membersOnly && !chosen.membersOnly && (
+      {!isNew && about.membersOnly && !chosen.membersOnly && (
         <p class="registration-note" role="alert">
           {t('membersOnly.disableWarning')}
         </p>
@@ -59,8 +59,9 @@ function AccessForm({ about, publicTimeline }: SetupAccessQuery) {
 
 /** Every call is idempotent, so the form can be submitted again after a failure. */
 async function save({ joining, membersOnly, linkPreviews, smallCommunity }: Access): Promise<void> {
-  await mutateOnce(setJoiningMutation, { way: joining });
+  // This comes first, because open registration lets anyone read a site that has made no such choice.
   await saveMembersOnly(membersOnly);
+  await mutateOnce(setJoiningMutation, { way: joining });
   await saveLinkPreviews(linkPreviews);
   await saveSmallCommunity(smallCommunity);
   if (joining !== 'CLOSED') await ensureInvitation();

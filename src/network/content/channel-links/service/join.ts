@@ -2,7 +2,7 @@ import { asOneAction, viewerOf } from '../../../../gateway/context.ts';
 import { apiError } from '../../../../gateway/errors.ts';
 import { serverMessage } from '../../../../i18n/server-message.ts';
 import { isInvitationValid } from '../../../identity/registration/service/register.ts';
-import { isClosedSite } from '../../../instance/members-only/setting.ts';
+import { isClosedTo } from '../../../instance/members-only/setting.ts';
 import { normalizeCode } from '../../../identity/registration/invitations/codes.ts';
 import type { Context } from '../../../model/context.ts';
 import { waitForAtLeast } from '../../../model/read-your-writes.ts';
@@ -25,7 +25,7 @@ export interface ChannelLinkPreview extends ChannelLink, Pick<ChannelRow, 'name'
  */
 export async function previewChannelLink(context: Context, code: string): Promise<ChannelLinkPreview | null> {
   const isVisitor = context.viewerId === null && !context.hasServerKey;
-  if (isVisitor && isClosedSite(context.services) && !(await isInvitationValid(context, code)))
+  if (isVisitor && isClosedTo(context.services, context.clientInfo) && !(await isInvitationValid(context, code)))
     throw apiError('UNAUTHENTICATED', serverMessage('error.membersOnly'));
   const link = await findLink(context, code);
   return link?.access === 'INVITATION' && (await findRefusal(context, link)) ? null : link;

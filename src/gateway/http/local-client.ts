@@ -1,0 +1,23 @@
+import type { IncomingMessage } from 'node:http';
+import type { TrustedProxies } from '../../config/addresses/trusted-proxies.ts';
+
+type Request = Pick<IncomingMessage, 'headers' | 'socket'> & { readonly httpVersion?: string };
+
+interface Settings {
+  readonly trustedProxies?: TrustedProxies | undefined;
+  readonly publicUrl?: string | undefined;
+}
+
+const loopbackAddress = /^(?:(?:::ffff:)?127\.0\.0\.1|::1)$/;
+const loopbackHost = /^(?:(?:[\w-]+\.)*localhost|127(?:\.\d+){3}|0\.0\.0\.0|\[::1?\])(?::\d+)?$/i;
+const proxyHeaders = ['forwarded', 'via', 'x-forwarded-for', 'x-forwarded-host', 'x-forwarded-proto', 'x-real-ip'];
+
+/**
+ * Whether the client runs on the gateway's own machine. A reverse proxy or a tunnel also connects from there, so any sign of one counts
+ * against it: a public URL, a trusted proxy, a forwarding header, another host name, or HTTP/1.0, which an unconfigured nginx speaks.
+ */
+export function isLocalClient({ headers, socket, httpVersion }: Request, { publicUrl, trustedProxies }: Settings): boolean {
+  const { remoteAddress = '' } = socket;
+  if (publicUrl !== undefined || !loopbackAddress.test(remoteAddress) || trustedProxies?.includes(remoteAddress)) return false;
+  return httpVersion !== '1.0' && loopbackHost.test(headers.host ?? '') && !proxyHeaders.some((name) => name in headers);
+}
