@@ -133,6 +133,8 @@ export interface CommandDefinition<Handled extends { readonly type: string }, St
   fingerprintFields(command: Handled): readonly unknown[];
   /** Another command with the same fingerprint fields, if a use case chooses between the two. A retry may then arrive as either. */
   readonly fingerprintType?: string;
+  /** For a command that only stands in for another: that command's type and fingerprint fields, which replace its own. */
+  standsFor?(command: Handled): readonly unknown[];
   /**
    * Identifies the entity that the command affects, or returns undefined if it may affect any of the user's state.
    * Commands with different keys must not influence each other's decisions in either order, so that a batch can decide them on the same
@@ -207,6 +209,9 @@ export function reject<Reason extends string>(rejection: Reason): Decision<Reaso
 /** Hashes the intent of a command. The result is the first 66 bits of a SHA-256 hash, as 11 base64url characters. */
 export function fingerprintOf(command: Command, decider: Decider): string {
   const definition = definitionOf(command, decider);
-  const fingerprintFields = [definition.fingerprintType ?? command.type, ...definition.fingerprintFields(command)];
+  const fingerprintFields = definition.standsFor?.(command) ?? [
+    definition.fingerprintType ?? command.type,
+    ...definition.fingerprintFields(command),
+  ];
   return hash('sha256', JSON.stringify(fingerprintFields), 'base64url').slice(0, 11);
 }

@@ -146,10 +146,19 @@ export const pinChannelPost = defineCommand('PinChannelPost', {
   },
 });
 
+/** Records only the id of a request that had nothing to change, so that its retry cannot undo a later change. See `unchanged`. */
+const noteRequest = defineCommand('NoteChannelRequest', {
+  format: 11,
+  fields: { standsFor: field.matching((value): value is readonly unknown[] => Array.isArray(value)), byOperator: operatorOnly },
+  fingerprint: [],
+  standsFor: ({ standsFor }) => standsFor,
+  decide: () => accept(),
+});
+
 export const channelCommands = {
   initial: initialChannelState,
   rejections: ['channel-not-found', 'not-a-channel-manager', 'channel-suspended', 'channel-access-fixed', 'too-many-pins'],
-  commands: [createChannel, updateChannel, deleteChannel, suspendChannel, pinChannelPost],
+  commands: [createChannel, updateChannel, deleteChannel, suspendChannel, pinChannelPost, noteRequest],
   handlers: channelHandlers,
   guard: checkChannelCommand,
 } as const;

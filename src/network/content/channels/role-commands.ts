@@ -150,7 +150,7 @@ export const admitToChannel = defineCommand('AdmitToChannel', {
   },
 });
 
-/** Records only the id of a request that had nothing to change, so that its retry cannot undo a later change. */
+/** Gateways of 0.6.0 send this instead of `NoteChannelRequest`. */
 const keepChannelRole = defineCommand('KeepChannelRole', {
   rateLimit: 'unlimited',
   format: 10,

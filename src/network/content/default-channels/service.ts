@@ -6,7 +6,7 @@ import { rethrowAsApiError } from '../../model/settings/append-failure.ts';
 import type { ChannelRow } from '../../model/values/channel.ts';
 import { findChannels } from '../channels/queries.ts';
 import { findCurrentView, isStaff } from '../channels/service/access.ts';
-import { unchanged, type ChannelResult } from '../channels/service/send.ts';
+import { currentResult, type ChannelResult } from '../channels/service/send.ts';
 import { findEnrollment, startEnrollment, type Enrollment } from './enrollments.ts';
 import { defaultChannels } from './setting.ts';
 import { isProduct } from '../../../gateway/context.ts';
@@ -39,7 +39,7 @@ export async function setDefaultChannel(
   if (value.ids.includes(channel.id) !== isDefault) return fail('too-many-default-channels', 'id');
   // The payload must show the setting even if another gateway has just made the same change.
   await context.services.settings.refresh(defaultChannels).catch(rethrowAsApiError);
-  return unchanged(context, channel.id, null);
+  return currentResult(context, channel.id);
 }
 
 /** @throws UNAUTHENTICATED, FORBIDDEN */
@@ -52,7 +52,7 @@ export async function enrollMembers(context: Context, { id }: Input): Promise<Ch
   const { value: defaults } = await settings.refresh(defaultChannels).catch(rethrowAsApiError);
   if (!defaults.ids.includes(channel.id)) return fail('channel-not-default', 'id');
   await startEnrollment(database, channel.id);
-  return unchanged(context, channel.id, null);
+  return currentResult(context, channel.id);
 }
 
 export const isDefaultChannel = ({ services }: Context, { id, status }: ChannelRow): boolean =>

@@ -3,6 +3,7 @@ import { download } from '../../../support/images.ts';
 import { password } from '../../../support/lived-in/people.ts';
 import { userClient } from '../../../support/user-client.ts';
 import { handlesOf, notificationsOf, useClubSite } from './club-site.ts';
+import { createLink } from '../channel-links/links.ts';
 
 const { site, join, openClub } = useClubSite({ secondGateway: true });
 const members = (role = 'MEMBER') => `members(role: ${role}) { edges { node { handle } } }`;
@@ -61,6 +62,41 @@ test.for([
   const send = () => act(manager, 'setChannelRole', `user: "${user.handle}" role: ${role} commandId: "retried"`);
   expect([await setRole(user, role), await send(), await setRole(user, later), await send()]).toEqual(Array(4).fill('ok'));
   expect(await roleOf(user)).toBe(later);
+});
+
+test.for(['OPEN', 'APPROVAL'] as const)(
+  'leaving a channel of kind %s as a non-member does not undo a later join when it is retried',
+  async (access) => {
+    const { outsider, act, roleOf } = await openClub(access);
+    const leave = () => act(outsider, 'leaveChannel', 'commandId: "retried"');
+    expect([await leave(), await act(outsider, 'joinChannel'), await leave()]).toEqual(['ok', 'ok', 'ok']);
+    expect(await roleOf(outsider)).toBe(access === 'OPEN' ? 'MEMBER' : 'REQUESTED');
+  },
+);
+
+test('a request without a command id that changes nothing writes nothing', async () => {
+  const { outsider, act } = await openClub('OPEN');
+  const before = await site.system.node.log.tail();
+  expect(await act(outsider, 'leaveChannel')).toBe('ok');
+  expect(await site.system.node.log.tail()).toEqual(before);
+});
+
+test("a member's use of a link does not undo their later departure when it is retried", async () => {
+  const { id, manager, ann, act, roleOf } = await openClub('APPROVAL');
+  const { code } = await createLink(manager, id);
+  const use = () => ann.act('joinChannelByLink', `code: "${code}" commandId: "retried"`);
+  expect([await use(), await act(ann, 'leaveChannel')]).toEqual(['ok', 'ok']);
+  // An invitation makes the link valid for her again.
+  await act(manager, 'setChannelRole', `user: "${ann.handle}" role: INVITED`);
+  expect([await use(), await roleOf(ann)]).toEqual(['ok', 'INVITED']);
+});
+
+test('a transfer to the owner by staff does not undo a later transfer when it is retried', async () => {
+  const { manager, ann, act, read, setRole } = await openClub('OPEN');
+  await setRole(ann, 'MANAGER');
+  const keep = () => act(site.root, 'transferChannel', `user: "${manager.handle}" commandId: "retried"`);
+  expect([await keep(), await act(manager, 'transferChannel', `user: "${ann.handle}"`), await keep()]).toEqual(['ok', 'ok', 'ok']);
+  expect(await read(ann, 'owner { handle }')).toEqual({ owner: { handle: ann.handle } });
 });
 
 test('retrying an invitation that accepted a request succeeds', async () => {

@@ -12,7 +12,7 @@ import { completeAdmission } from '../../channel-admissions/complete.ts';
 import { isMember, type ChannelRole } from '../../channels/role-queries.ts';
 import { loadChannel, loadMembership } from '../../channels/service/access.ts';
 import { joinChannel } from '../../channels/service/membership.ts';
-import { canLog, sendToChannel, unchanged, type ChannelResult } from '../../channels/service/send.ts';
+import { canLog, currentResult, sendToChannel, unchanged, type ChannelResult } from '../../channels/service/send.ts';
 import { findUsableLink, hasLeftSince, type ChannelLink } from '../queries.ts';
 
 export interface ChannelLinkPreview extends ChannelLink, Pick<ChannelRow, 'name' | 'description' | 'access'> {
@@ -63,12 +63,12 @@ export async function joinChannelByLink(
   const refusal = await findRefusal(context, link);
   if (refusal) return fail(refusal, 'code');
   if (link.access === 'OPEN') return joinOpenChannel(context, link, commandId ?? null);
-  if (isMember(viewerRole)) return unchanged(context, channelId, commandId);
+  if (isMember(viewerRole)) return unchanged(context, channelId, commandId, ['AdmitByLink', userId]);
   const command = { type: 'AdmitByLink', userId, code: link.code, ...(canLog(context) && { formerRole: viewerRole }) } as const;
   const begun = await sendToChannel(context, channelId, command, commandId, 'code');
   if (!begun.ok) return begun;
   await completeAdmission(services, { channelId, userId });
-  return { ...begun, ...(await unchanged(context, channelId, commandId)) };
+  return { ...begun, ...(await currentResult(context, channelId)) };
 }
 
 /** The use comes first, so that nobody joins past the limit. A retry takes no second use. */

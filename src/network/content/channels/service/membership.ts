@@ -56,7 +56,8 @@ export async function leaveChannel(context: Context, { id, commandId }: ChannelI
   const channelId = parseChannelId(id);
   if (channelId === undefined) return fail('channel-not-found', 'id');
   const view = await findCurrentView(context, id);
-  if (view === undefined || view.role === 'NONE' || view.role === 'BANNED') return unchanged(context, channelId, commandId);
+  if (view === undefined || view.role === 'NONE' || view.role === 'BANNED')
+    return unchanged(context, channelId, commandId, ['LeaveChannel', userId]);
   if (view.role === 'REQUESTED' && context.services.cluster.understands(8))
     return sendToChannel(context, channelId, { type: 'WithdrawChannelRequest', userId, byOperator: true }, commandId);
   const answer = view.role === 'INVITED' && ({ declines: true, ...senderOf(view) } as const);

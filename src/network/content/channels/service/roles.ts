@@ -1,4 +1,4 @@
-import { type ChannelInput, type ChannelResult, canLog, managerOf, unchanged, sendToChannel } from './send.ts';
+import { type ChannelInput, type ChannelResult, canLog, currentResult, managerOf, unchanged, sendToChannel } from './send.ts';
 import { type ChannelRole, findMemberships, isMember, findAbsentManagers } from '../role-queries.ts';
 import type { Context } from '../../../model/context.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
@@ -39,12 +39,8 @@ export async function setChannelRole(context: Context, { id, user, role: wanted,
   const logged = canLog(context) && { formerRole: current };
   if (isProduct(context) && isMember(wanted) && (isInvited || current === 'NONE' || current === 'BANNED'))
     return admit(context, { channelId, userId, commandId, ...logged }, wanted);
-  if (wanted === current || (wanted === 'INVITED' && isMember(current))) {
-    // A rejection is ignored: this may be the retry of a request that gave the role by another command.
-    if (typeof commandId === 'string' && context.services.cluster.understands(8))
-      await sendToChannel(context, channelId, { type: 'KeepChannelRole', userId, role: wanted }, commandId);
-    return unchanged(context, channelId, commandId);
-  }
+  if (wanted === current || (wanted === 'INVITED' && isMember(current)))
+    return unchanged(context, channelId, commandId, ['SetChannelRole', userId, wanted]);
   const role = wanted === 'INVITED' && current === 'REQUESTED' ? 'MEMBER' : wanted;
   if (role === 'INVITED') return invite(context, { channelId, userId, hasLapsedInvitation, commandId, ...logged });
   if (current === 'MANAGER' && userId !== context.viewerId && !hasOwnersRights(context, view)) return fail('not-the-channel-owner', 'user');
@@ -90,5 +86,5 @@ async function admit(
   );
   if (!begun.ok) return begun;
   await completeAdmission(context.services, { channelId, userId });
-  return { ...begun, ...(await unchanged(context, channelId, commandId)) };
+  return { ...begun, ...(await currentResult(context, channelId)) };
 }

@@ -42,8 +42,27 @@ export function scopedCommandId({ viewerId }: Context, input: string | null | un
   return commandId && viewerId ? idFromCommand(viewerId, commandId) : commandId;
 }
 
-/** The result of a request that has nothing left to do. */
-export async function unchanged({ services }: Context, channelId: UserId, commandId: string | null | undefined): Promise<ChannelResult> {
+/** The generation of the release that added `NoteChannelRequest`. */
+const noteGeneration = 9;
+
+/**
+ * Ends a request that has nothing to change. Its retry may find something, so the channel records the id with the fingerprint of the command that
+ * the retry would send: `standsFor` is that command's type, followed by the values of its `fingerprint`.
+ */
+export async function unchanged(
+  context: Context,
+  channelId: UserId,
+  commandId: string | null | undefined,
+  standsFor: readonly [Command['type'], ...unknown[]],
+): Promise<ChannelResult> {
+  // A rejection is ignored: the channel may not exist, or this may be the retry of a request that made the change by another command.
+  if (typeof commandId === 'string' && context.services.cluster.understands(noteGeneration))
+    await sendCommand(context, { type: 'NoteChannelRequest', standsFor, byOperator: true }, scopedCommandId(context, commandId), channelId);
+  return { ...(await currentResult(context, channelId)), ...parseClientCommandId(commandId) };
+}
+
+/** A result whose position includes everything that has been written. */
+export async function currentResult({ services }: Context, channelId: UserId): Promise<ChannelResult> {
   const position = await services.logTail();
-  return { ok: true, channelId, ...(position && { position }), ...parseClientCommandId(commandId) };
+  return { ok: true, channelId, ...(position && { position }) };
 }

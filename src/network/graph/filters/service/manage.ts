@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Command } from '../../../../actors/decider.ts';
-import { sendCommand } from '../../../../gateway/send-command.ts';
+import { parseClientCommandId, sendCommand } from '../../../../gateway/send-command.ts';
 import { asOneAction, viewerOf } from '../../../../gateway/context.ts';
 import type { Context } from '../../../model/context.ts';
 import { waitForLogTail, waitForAtLeast, type AtLeast } from '../../../model/read-your-writes.ts';
@@ -10,6 +10,7 @@ import { applyInput, hashInput, newId, type FilterInput } from '../apply-input.t
 import { filterContexts, isFilterId, type Filter } from '../filter.ts';
 import { conversionCommand, exclusiveWordsOf, listFilters, plainFilter, type ListedFilter } from '../list-filters.ts';
 import { legacyWordGroups } from '../legacy-rows.ts';
+import { idFromCommand, type CommandId } from '../../../../events/ids.ts';
 
 /** The filter is missing only after a retry, if it has been deleted since. */
 type FilterResult = Result<{ readonly filter?: Filter | undefined }>;
@@ -54,17 +55,19 @@ export async function deleteFilter(context: Context, id: string, commandId?: str
   await recordKeyNow(context.services, legacyWordGroups, viewerOf(context));
   const action = asOneAction(context);
   // Converting a muted word first makes the deletion safe to retry. That fails if the user has too many filters.
-  if (listed && !(await convertMutedWord(action, listed, all)).ok) return unmuteWords(action, exclusiveWordsOf(listed, all));
+  if (listed && !(await convertMutedWord(action, listed, all)).ok) return unmuteWords(action, exclusiveWordsOf(listed, all), commandId);
   return toResult(await sendCommand(action, { type: 'DeleteFilter', filterId: id }, commandId), 'id');
 }
 
-async function unmuteWords(context: Context, words: readonly string[]): Promise<Result> {
+async function unmuteWords(context: Context, words: readonly string[], input: string | null | undefined): Promise<Result> {
+  const { commandId } = parseClientCommandId(input);
   let result: Result = { ok: true };
   for (const word of words) {
-    result = toResult(await sendCommand(context, { type: 'UnmuteWord', word }, null), 'keywords');
+    const ofWord = commandId && idFromCommand(viewerOf(context), `${commandId} ${word}` as CommandId);
+    result = toResult(await sendCommand(context, { type: 'UnmuteWord', word }, ofWord), 'keywords');
     if (!result.ok) break;
   }
-  return result;
+  return { ...result, ...(commandId && { commandId }) };
 }
 
 async function convertMutedWord(context: Context, listed: ListedFilter, all: readonly ListedFilter[]): Promise<Result> {

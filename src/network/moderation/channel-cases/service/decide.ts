@@ -94,7 +94,8 @@ export async function transferChannel(context: Context, input: TransferInput): P
   const { channel, ownerId } = view;
   const managerId = await findUserId(input.user, context);
   if (managerId === undefined) return fail('user-not-found', 'user');
-  if (managerId === ownerId) return unchanged(context, channel.id, input.commandId);
+  if (managerId === ownerId)
+    return unchanged(context, channel.id, input.commandId, ['DecideChannel', by, ['TRANSFER_OWNERSHIP'], managerId, '', '']);
   const ineligible = await findIneligibleManagers(context.services.database, channel.id);
   if (!channel.managerIds.includes(managerId) || ineligible.includes(managerId)) return fail('user-not-a-channel-manager', 'user');
   const decision = { by, measures: ['TRANSFER_OWNERSHIP'], managerId, rule: '', words: '' } as const;
