@@ -165,7 +165,7 @@ interface EventData {
     readonly text: string;
     /** The post's structured data. */
     readonly data: Record<string, unknown> | null;
-    /** Who can read the post. It never changes. Treat an unknown value as private. */
+    /** Who can read the post. Only `post.narrowed` changes it. Treat an unknown value as private. */
     readonly visibility: 'PUBLIC' | 'UNLISTED' | 'FOLLOWERS' | 'CHANNEL';
     /** The channel of a post whose visibility is `CHANNEL`. */
     readonly channelId?: string;
@@ -211,7 +211,7 @@ interface EventData {
     readonly text: string;
     /** The post's structured data. */
     readonly data: Record<string, unknown> | null;
-    /** Who can read the post. It never changes. Treat an unknown value as private. */
+    /** Who can read the post. Only `post.narrowed` changes it. Treat an unknown value as private. */
     readonly visibility: 'PUBLIC' | 'UNLISTED' | 'FOLLOWERS' | 'CHANNEL';
     /** The channel of a post whose visibility is `CHANNEL`. */
     readonly channelId?: string;
@@ -231,6 +231,15 @@ interface EventData {
     readonly editedAt: string;
     /** True if a migration made the change, which marks the post as edited only if its row has `editedAt`. Otherwise absent. */
     readonly migrated?: boolean;
+  };
+  /** A migration gave one of the user's posts fewer readers. With `CHANNEL`, its channel has become private. With `FOLLOWERS`, this also deletes its reposts. */
+  'post.narrowed': {
+    /** The id of the post. */
+    readonly postId: string;
+    /** Who can read the post. Only `post.narrowed` changes it. Treat an unknown value as private. */
+    readonly visibility: 'PUBLIC' | 'UNLISTED' | 'FOLLOWERS' | 'CHANNEL';
+    /** The channel of a post whose visibility is `CHANNEL`. */
+    readonly channelId?: string;
   };
   /** A post whose `post.deleted` had `restorable` is now deleted permanently. If you only hid your copy, delete it. */
   'post.purged': {

@@ -1,4 +1,7 @@
-/** A row of a migration. With `deleted`, it stands for something that your product no longer has. */
+/**
+ * A row of a migration. With `deleted`, it stands for something that your product no longer has. A newer row can restore a deleted user,
+ * channel or post for 30 days, unless the deletion is `permanent`.
+ */
 export type MigrationRow =
   | Row<{ type: 'user'; id: Id }, { handle: string; name: string; bio: string; locked: boolean; bot: boolean; data: Data }>
   | Row<{ type: 'channel'; id: Id; name: string; access: Access }, ChannelFields & Unchecked<'user' | 'post'>>
@@ -34,7 +37,7 @@ type Data = Record<string, unknown>;
 type Access = 'OPEN' | 'APPROVAL' | 'INVITATION';
 type Optional<Fields> = { readonly [Name in keyof Fields]?: Fields[Name] | null | undefined };
 type Row<Needed, Others = unknown> = Readonly<Needed> &
-  Optional<Omit<Others & { createdAt: Time; updatedAt: Time; deleted: boolean }, keyof Needed>>;
+  Optional<Omit<Others & { createdAt: Time; updatedAt: Time; deleted: boolean; permanent: boolean }, keyof Needed>>;
 
 interface ChannelFields {
   name: string;
@@ -58,7 +61,7 @@ interface PostFields {
   whoMayAnswer: 'EVERYBODY' | 'FOLLOWED' | 'MENTIONED' | 'NOBODY';
   /** A moderator has locked the thread that this post starts. */
   locked: boolean;
-  /** Unlike `deleted`, a later row can undo this for 30 days. */
+  /** Its author can still read it, and a later row can undo this for 30 days. */
   removed: boolean;
   removalReason: string;
   data: Data;

@@ -124,9 +124,9 @@ export function dataPage(): string {
     table(['Data', 'Table', 'Why it is not in the log', 'In a backup'], stateRows),
     'Backups omit short-lived rows, so that a restore neither sends old emails again nor revives a link that was already used. `starling log copy` includes those rows, because the copy takes over from its source.',
     '### After losing the database',
-    'Start Starling with an empty database, and it rebuilds the read models. No setting, email address, invitation or authorized app is lost. Nothing becomes more public, except during a migration. Starling logs a warning, which `starling status` repeats for a week, because the state tables are empty:',
+    'Start Starling with an empty database, and it rebuilds the read models. No setting, email address, invitation or authorized app is lost. Nothing becomes more public. Starling logs a warning, which `starling status` repeats for a week, because the state tables are empty:',
     [
-      '- **A [migration](../building/migration.md) can publish private posts**, because Starling has forgotten which rows it rejected, and which threads became private in your product. Send a complete, current export before you send other rows or call `createPost` with an `externalId`.',
+      '- A [migration](../building/migration.md) no longer recognizes outdated rows, so continue it with a complete, current export.',
       '- Users have to log in again, on the website and in their apps, and turn on push notifications again.',
       '- Notifications and conversations appear unread, and dismissed notifications return.',
       '- Applicants who were waiting for approval have to apply again.',

@@ -48,6 +48,7 @@ export { editsFeature } from './content/edits/feature.ts';
 export { remoteCommunityPostsFeature } from './content/remote-community-posts/feature.ts';
 export { linkPreviewsFeature } from './content/link-previews/feature.ts';
 export { removalsFeature } from './content/removals/feature.ts';
+export { narrowingFeature } from './content/narrowing/feature.ts';
 export { notifyDefaultsFeature } from './content/notify-defaults/feature.ts';
 export { pinsFeature } from './content/pins/feature.ts';
 export { pollsFeature } from './content/polls/feature.ts';

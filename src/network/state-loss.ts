@@ -60,7 +60,7 @@ export async function stateLossWarnings(db: Queryable): Promise<string[]> {
     `the tables outside the event log were lost: the database was found empty ${when}. Content and settings are rebuilt from the log, ` +
       "but users have to log in again, and read markers, applications for an account, queued email and trackers' messages are gone, " +
       `as are posts and direct messages that were waiting for other servers (see docs/reference/data.md). ` +
-      'A migration has forgotten which posts to hold back, and can publish private ones until you send a complete, current export. ' +
+      'A migration has forgotten which rows are outdated, so continue it with a complete, current export. ' +
       `If the previous database still exists, use it instead. This warning ends ${warningDays} days after ${origin ? 'that date' : 'the next start'}`,
   ];
 }

@@ -116,7 +116,7 @@ test('a posted image can be attached again', async () => {
 
 test('the loss is logged, and status shows it for a week', async () => {
   const warning = expect.stringMatching(
-    /tables outside the event log were lost.*settings are rebuilt.*log in again.*migration.*can publish private.*complete, current export/,
+    /tables outside the event log were lost.*settings are rebuilt.*log in again.*migration.*complete, current export/,
   );
   expect(warningsBeforeLoss).not.toContainEqual(warning);
   expect(logged).toContainEqual(warning);

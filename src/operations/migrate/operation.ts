@@ -14,6 +14,7 @@ import { createSpill } from '../sort/spill.ts';
 import { migrateFile } from './migrate-file.ts';
 import { withLine } from './read-rows.ts';
 import { understoodBy } from '../../actors/cluster/members.ts';
+import { openSystemStreams } from '../../network/system-streams.ts';
 
 const toReportItem = (rejected: Rejected) => ({ what: rejected.code, count: 1, item: withLine(rejected) });
 
@@ -27,6 +28,7 @@ export const migrateOperation = defineOperation(
     const { database, caughtUp } = requireReadSide(node);
     const startedAt = clock.monotonicMs();
     const key = await readSiteKey(node.siteKeySource);
+    const cluster = { understands: understoodBy(node.membership) };
     const services = {
       database,
       caughtUp,
@@ -36,7 +38,8 @@ export const migrateOperation = defineOperation(
       logId: log.id,
       evidenceLog: log,
       hasEmbeddedLog: node.embeddedLog !== undefined,
-      cluster: { understands: understoodBy(node.membership) },
+      cluster,
+      systemStreams: openSystemStreams({ log, database, clock }, cluster),
       logTail: async () => (await log.tail())?.position,
       commands: throttledCommands(node),
       siteKey: key === undefined ? undefined : createSiteKey(key, random),

@@ -91,6 +91,8 @@ export class CarryOvers {
 }
 
 function findUndone(commit: RecordedCommit): Undone[] {
+  // A migration's deletion is undone with it, although it takes the form of a removal or a suspension.
+  if (commit.events.some(({ type }) => type === 'DeletionDeferred')) return [];
   return commit.events.flatMap((event) => {
     const rule = undoRuleOf(event, commit.stream);
     return rule === 'harmless' || ('repeat' in rule && !rule.outlastsImport && isImported(commit)) ? [] : { rule, event, commit };

@@ -112,6 +112,7 @@ function subjectOf(event: UserEvent): string {
     case 'LinkPreviewRemoved':
     case 'PostRemoved':
     case 'PostRestored':
+    case 'PostNarrowed':
     case 'PostPurged':
       return `post ${event.postId}`;
     case 'PostDeleted':
@@ -201,6 +202,7 @@ function createEntityChecker(): (record: EntityRecord) => Violation {
       case 'LinkPreviewRemoved':
       case 'PostRemoved':
       case 'PostRestored':
+      case 'PostNarrowed':
         return owner !== by && 'changes a post that the user does not own';
       case 'PostDeleted':
       case 'PostPurged':

@@ -160,7 +160,7 @@ function exemptionKeysOf({ actor, postId }: Notification, recipient: UserId): st
 }
 
 function exemptedBy(event: DomainEvent, user: UserId): string[] {
-  if (event.type === 'PostDeleted' || event.type === 'AnswerHidden') return [event.postId];
+  if (event.type === 'PostDeleted' || event.type === 'PostNarrowed' || event.type === 'AnswerHidden') return [event.postId];
   if (event.type === 'AccountSuspended' || event.type === 'AccountDeleted') return [user];
   if (event.type === 'PostEdited' || event.type === 'PostUnliked' || event.type === 'RepostUndone') return [`${user} ${event.postId}`];
   // Users are notified about a followers-only reply only while they follow its author, and in a channel only while they can read it.

@@ -6,8 +6,8 @@ import { streamRows, type Comparison } from './compare-tables.ts';
 
 const publicTables: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   [networkSchema]: { hashtags: 'post_id = posts.id', reposts: 'post_id = posts.id', picture_uses: 'shown_by = posts.id and open' },
-  // A post's visibility never changes, so the two checkpoints need not be equal.
-  [searchSchema]: { post_words: 'post_id = posts.id' },
+  // The two checkpoints need not be equal, so the index may not have reached a narrowing yet.
+  [searchSchema]: { post_words: `post_id = posts.id and post_id not in (select post_id from ${networkSchema}.narrowed_posts)` },
 };
 
 /** Finds restricted posts in public indexes. Comparing with rebuilt rows would miss this, because they would have the same bug. */

@@ -177,6 +177,12 @@ test('a migrated post is neither sent nor in the outbox, but its update is sent,
   const count = peer.received.length;
   const others = [rows.post('pending', 'cook', 2, { removed: true }), rows.post('old', 'cook', 2, { locked: true, editedAt: rows.day(3) })];
   expect([await migrate(...others), peer.received.slice(count)]).toMatchObject([{ created: 2 }, []]);
+
+  // A row that makes the author private takes the post back from other servers.
+  const { id } = peer.received.findLast((activity) => JSON.stringify(activity).includes('Borscht'))!['object'];
+  await migrate(rows.user('cook', { locked: true }));
+  expect(peer.received.slice(count)).toContainEqual(expect.objectContaining({ type: 'Delete', object: { id, type: 'Tombstone' } }));
+  expect((await peer.user('stranger').get(id)).status).toBe(404);
 });
 
 test('an Update with a Tombstone deletes a message', async () => {

@@ -11,6 +11,7 @@ export type Step =
   | `${Role} ${'follows' | 'unfollows' | 'accepts' | 'removes' | 'hides' | 'blocks' | 'unblocks' | 'mutes' | 'promotes' | 'demotes'} ${Role}`
   | `${Role} ${'registers' | 'locks' | 'is-limited' | 'is-suspended' | 'is-restored' | 'is-deleted' | 'reposts'}`
   | `author ${'posts' | 'imports'} ${AudienceStep}${'' | ` replying-to ${Role}`}${'' | `: ${string}`}`
+  | `author narrows ${'unlisted' | 'followers-only' | 'in-channel'}`
   | `author edits: ${string}`
   | 'author deletes';
 
@@ -61,6 +62,38 @@ export const cases: Readonly<Record<string, Case>> = {
   },
   'followers-only, replied to': { steps: ['author posts followers-only replying-to viewer'], visible: exceptFeeds },
   'followers-only, reply to someone else': { steps: ['author posts followers-only replying-to other'], visible: nowhere },
+
+  // A migration narrows an audience.
+  'narrowed to followers, anonymous': {
+    steps: ['author posts public', 'author narrows followers-only'],
+    visible: nowhere,
+    as: 'anonymous',
+  },
+  'narrowed to followers, stranger': { steps: ['author posts public', 'author narrows followers-only'], visible: nowhere },
+  'narrowed to followers, follower': { steps: [following, 'author posts public', 'author narrows followers-only'], visible: exceptPublic },
+  'narrowed to followers, mentioned': { steps: ['author posts public: @viewer', 'author narrows followers-only'], visible: exceptFeeds },
+  'narrowed to followers, then edited': {
+    steps: ['author posts unlisted', 'author narrows followers-only', 'author edits: hi'],
+    visible: nowhere,
+  },
+  'narrowed to followers after a repost': {
+    steps: ['viewer follows reposter', 'author posts public', 'reposter reposts', 'author narrows followers-only'],
+    visible: nowhere,
+  },
+  'narrowed to followers after an import': { steps: ['author imports public', 'author narrows followers-only'], visible: nowhere },
+  'narrowed to unlisted, stranger': { steps: ['author posts public', 'author narrows unlisted'], visible: exceptFeeds },
+  'channel made private, stranger': {
+    steps: ['author posts in-open-channel', 'channel locks', 'author narrows in-channel'],
+    visible: nowhere,
+  },
+  'channel made private, member': {
+    steps: [joined, 'author posts in-open-channel', 'channel locks', 'author narrows in-channel'],
+    visible: inChannel,
+  },
+  'channel made private, later request': {
+    steps: ['author posts in-open-channel', 'channel locks', 'author narrows in-channel', joined],
+    visible: nowhere,
+  },
 
   // Mentions.
   mentioned: { steps: ['author posts followers-only: @viewer'], visible: exceptFeeds },

@@ -60,6 +60,7 @@ const exemptions = {
   'moderation/administration/queries.ts': 'the author of a post, for the command line',
   'moderation/reports/queries.ts': 'reported posts, for the command line',
   'integration/migration/stored-rows.ts': 'the external ids of posts, for a comparison on the command line',
+  'integration/migration/narrowing/stored-posts.ts': 'finds posts to narrow, and shows nothing to a viewer',
   'integration/migration/queries.ts': 'the posts that a product has sent, to compare them with its rows',
 };
 

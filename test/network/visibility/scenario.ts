@@ -58,6 +58,10 @@ export class Scenario {
       const inReplyTo = repliedTo && { postId: postIdOf(this.#numberOf(repliedTo)), authorId: this.#idOf(repliedTo) };
       return { type: 'PostCreated', postId, ...this.#content, ...(inReplyTo && { inReplyTo }), ...(verb === 'imports' && { history: {} }) };
     }
+    if (verb === 'narrows') {
+      const details = (this.#content.details = this.#audienceOf(object as Exclude<AudienceStep, 'public'>));
+      return { type: 'PostNarrowed', postId, visibility: details.visibility!, ...(details.channel && { channelId: details.channel.id }) };
+    }
     if (verb === 'edits') {
       const formerHandles = extractEntities(this.#content.text).handles;
       this.#content.text = text;

@@ -39,7 +39,9 @@ export async function findDefaultChannels({ systemStreams, database }: Pick<Netw
 /** A channel that the read model does not have yet stays in the list, so that a rebuild leaves no newcomer out. */
 export async function withoutInactive(db: Queryable, ids: readonly UserId[]): Promise<readonly UserId[]> {
   if (ids.length === 0) return ids;
-  const text = `select user_id as id from ${live}.absences where user_id = any($1::uuid[])`;
+  // A migration can make a default channel private.
+  const text = `select user_id as id from ${live}.absences where user_id = any($1::uuid[])
+    union all select id from ${live}.channels where id = any($1::uuid[]) and access <> 'OPEN'`;
   const inactive = await db.query<{ id: UserId }>({ name: 'inactive-channels', text, values: [plainArray(ids)] });
   return ids.filter((id) => !inactive.some((row) => row.id === id));
 }

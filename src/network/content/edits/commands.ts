@@ -12,6 +12,7 @@ import type { PostEdited } from './events.ts';
 import { postCharges } from '../posts/charges.ts';
 import { IdSet } from '../../../actors/id-set.ts';
 import { onFinalDeletion } from '../posts/final-deletion.ts';
+import { withCurrentAudience, type NarrowingState } from '../narrowing/commands.ts';
 
 // Actors do not store the text of posts. The gateway builds the new version from the latest one, and the actor uses the edit number to
 // check that no other edit came in between.
@@ -69,7 +70,7 @@ const editPost = defineCommand('EditPost', {
       postId,
       number,
       text,
-      details,
+      details: requested,
       formerHandles,
       changesNothing,
       isPollOver,
@@ -81,8 +82,9 @@ const editPost = defineCommand('EditPost', {
       history,
       preview,
     },
-    state: EditsState & PostsState & PollsState,
+    state: EditsState & PostsState & PollsState & NarrowingState,
   ) {
+    const details = withCurrentAudience(requested, postId, state);
     if (!state.posts?.has(postId)) return reject('post-not-found');
     if (number !== (state.editCounts?.[postId] ?? 0) + 1) return reject('edited-meanwhile');
     if (changesNothing) return accept();

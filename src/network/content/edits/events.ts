@@ -16,7 +16,7 @@ export type PostEdited = {
   /** 1 for the first edit of a post. */
   readonly number: number;
   readonly text: string;
-  /** `visibility` and `channel` never change, but are repeated to save consumers a lookup. `poll` is present only if this edit changes it. */
+  /** An edit cannot change `visibility` and `channel`, which are repeated to save consumers a lookup. `poll` is present only if this edit changes it. */
   readonly details?: Pick<
     PostDetails,
     'contentWarning' | 'sensitive' | 'language' | 'media' | 'visibility' | 'poll' | 'data' | 'mentions' | 'remote' | 'channel' | 'topics'
@@ -134,6 +134,7 @@ export function rowAfterEdit(before: PostRow, { text, details, number, history, 
 /** The events after which clients need to reload a post. */
 export const postChangeEventTypes: readonly EventType[] = [
   'PostEdited',
+  'PostNarrowed',
   'QuoteRevoked',
   'QuoteHeld',
   'QuoteApproved',

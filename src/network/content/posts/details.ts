@@ -64,6 +64,11 @@ export function audienceDetailsOf({ restrictedTo, unlisted, channel }: PostRow):
 /** The details that put a post into a channel. */
 export const inChannel = (channel: PostChannel): PostDetails => ({ visibility: 'channel', channel });
 
+/** The details of a post that has become followers-only, or whose channel has become private. */
+export function withPrivateAudience<Details extends PostDetails>(details: Details): Details {
+  return { ...details, ...(details.channel ? inChannel({ id: details.channel.id }) : { visibility: 'followers' }) };
+}
+
 /** The account in whose timeline a post is an entry. */
 export const ownerOf = (details: PostDetails | undefined, author: UserId): UserId => details?.channel?.id ?? author;
 

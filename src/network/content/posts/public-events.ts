@@ -13,7 +13,7 @@ export const contentFields = {
   data: ['Record<string, unknown> | null', "The post's structured data."],
   visibility: [
     "'PUBLIC' | 'UNLISTED' | 'FOLLOWERS' | 'CHANNEL'",
-    'Who can read the post. It never changes. Treat an unknown value as private.',
+    'Who can read the post. Only `post.narrowed` changes it. Treat an unknown value as private.',
   ],
   channelId: ['string | undefined', 'The channel of a post whose visibility is `CHANNEL`.'],
   topics: ['string[] | undefined', 'The topics. Absent if there are none.'],

@@ -163,6 +163,11 @@ export const posts = readModelTable({
     LinkPreviewRemoved: ({ postId }) => ({ id: postId, link_preview: null }),
     ReplyDetached: ({ postId }) => ({ id: postId, in_reply_to: null, parent_author_id: null }),
     PollRemoved: ({ postId }) => ({ id: postId, poll: null }),
+    PostNarrowed: ({ postId, visibility }) => ({
+      id: postId,
+      unlisted: true,
+      ...(visibility !== 'unlisted' && { closed: true, in_open_channel: false }),
+    }),
     QuotePolicyChanged: ({ postId, policy }) => ({ id: postId, quote_policy: policy === 'everybody' ? null : policy }),
     PostEdited: ({ postId, number, text, details, history, isCorrection }, { time }) => ({
       id: postId,
@@ -186,7 +191,11 @@ export const posts = readModelTable({
   },
   countedIn: { 'users.post_count': { by: 'author_id', where: 'not in_channel' } },
   appendedByReplay: true,
-  onPostRemoval: { by: 'id', alsoWrittenBy: ['ReplyDetached'], indexed: ['place', 'author_id', 'migrated_id', 'external_id'] },
+  onPostRemoval: {
+    by: 'id',
+    alsoWrittenBy: ['ReplyDetached', 'PostNarrowed'],
+    indexed: ['place', 'author_id', 'migrated_id', 'external_id'],
+  },
   onAccountDeletion: 'in-batches',
 });
 
@@ -300,9 +309,13 @@ export const hashtags = readModelTable({
   completedBy:
     'select tag, post_id, posts.place, is_remote, has_media from batch join schema.posts on posts.id = post_id where not posts.history',
   completedAfterLoad: 'place in (select place from schema.post_edits)',
-  removedBy: { PostEdited: ({ postId }) => ({ post_id: postId }), PostDeleted: ({ postId }) => ({ post_id: postId }) },
+  removedBy: {
+    PostEdited: ({ postId }) => ({ post_id: postId }),
+    PostDeleted: ({ postId }) => ({ post_id: postId }),
+    PostNarrowed: ({ postId }) => ({ post_id: postId }),
+  },
   appendedByReplay: true,
-  onPostRemoval: { by: 'post_id' },
+  onPostRemoval: { by: 'post_id', alsoWrittenBy: ['PostNarrowed'] },
   onAccountDeletion: 'in-batches',
 });
 

@@ -1,6 +1,7 @@
 import { readModelTable } from '../../model/declarations/table.ts';
 import { wasDeleted } from '../../identity/accounts/inactive-accounts.ts';
 import { hasNoPost, hasPost } from '../../model/declarations/post-removal.ts';
+import { ifFollowersOnly } from '../narrowing/events.ts';
 
 // Reactions to existing posts. A reaction that is recorded after the post's deletion adds no row.
 const columns = {
@@ -61,6 +62,7 @@ export const reposts = readModelTable({
   unless: [isPostDeleted, ...hasPost('posts.id = new.post_id and closed')],
   removedBy: {
     RepostUndone: ({ postId }, { user }) => ({ user_id: user, post_id: postId }),
+    PostNarrowed: ifFollowersOnly((postId) => ({ post_id: postId })),
     PostDeleted: ({ postId }) => ({ post_id: postId }),
   },
   countedIn: { 'posts.repost_count': 'post_id' },

@@ -2,6 +2,7 @@ import { readModelTable } from '../../model/declarations/table.ts';
 import { isPublicOrUnlisted } from '../posts/details.ts';
 import { notifiedParticipantsOf, rowsIfPostHas } from '../posts/parts.ts';
 import { threadOf } from './rules.ts';
+import { ifFollowersOnly } from '../narrowing/events.ts';
 
 /** The parent and the thread of each reply. The parent may have been deleted. */
 export const replies = readModelTable({
@@ -32,9 +33,10 @@ export const replies = readModelTable({
   completedBy: `select post_id, parent_id, place, ${threadOf('batch.post_id', 'schema')}, replier_id from batch`,
   completedAfterLoad: 'true',
   removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }), ReplyDetached: ({ postId }) => ({ post_id: postId }) },
+  changedBy: { PostNarrowed: ifFollowersOnly((postId) => ({ post_id: postId, replier_id: null })) },
   appendedByReplay: true,
   countedIn: { 'posts.reply_count': 'parent_id', 'posts.thread_reply_count': 'thread_id' },
-  onPostRemoval: { by: 'post_id', alsoWrittenBy: ['ReplyDetached'] },
+  onPostRemoval: { by: 'post_id', alsoWrittenBy: ['ReplyDetached', 'PostNarrowed'] },
   onAccountDeletion: 'in-batches',
 });
 
@@ -87,7 +89,10 @@ const threadLinks = readModelTable({
         from linked, jsonb_to_recordset((select by_parent from answers) -> linked.post_id::text) as reply (post_id uuid, place bigint, closed boolean, detached boolean)
         where reply.place > linked.place)
     select * from linked`,
-  changedBy: { ReplyDetached: ({ postId }) => ({ post_id: postId, detached: true }) },
+  changedBy: {
+    ReplyDetached: ({ postId }) => ({ post_id: postId, detached: true }),
+    PostNarrowed: ifFollowersOnly((postId) => ({ post_id: postId, closed: true })),
+  },
   onAccountDeletion: { keepBecause: 'it does not identify any user' },
 });
 

@@ -110,7 +110,11 @@ export class ThreadWatchers {
 
 function changedPostId({ event }: FeedEvent): PostId | null {
   if (event.type === 'PostCreated') return event.inReplyTo && !(event.history && event.details?.migratedId) ? event.postId : null;
-  return event.type === 'PostDeleted' || event.type === 'PostRestored' || event.type === 'AnswerHidden' || event.type === 'AnswerUnhidden'
+  return event.type === 'PostDeleted' ||
+    event.type === 'PostRestored' ||
+    event.type === 'PostNarrowed' ||
+    event.type === 'AnswerHidden' ||
+    event.type === 'AnswerUnhidden'
     ? event.postId
     : null;
 }

@@ -16,6 +16,8 @@ export class Changes {
   readonly posts = new Map<string, { event: PostContent; userId: UserId }>();
   readonly records = new Map<string, { event: RecordCreated; userId: UserId; time: number }>();
   readonly editedPosts = new Set<string>();
+  /** The posts outside channels that are no longer public. */
+  readonly narrowedPosts = new Set<string>();
   readonly deletedPosts = new Set<string>();
   readonly removals = new Map<string, { id: string; user_id: UserId; applies: boolean }>();
   readonly deletedRecords = new Set<string>();
@@ -68,6 +70,8 @@ function addEvent(changes: Changes, event: DomainEvent, userId: UserId, time: nu
   } else if (event.type === 'PostEdited') {
     changes.editedPosts.add(event.postId);
     if (!isErasedPost(event)) changes.posts.set(event.postId, { event, userId });
+  } else if (event.type === 'PostNarrowed') {
+    if (event.channelId === undefined) changes.narrowedPosts.add(event.postId);
   } else if (isFinalDeletion(event)) {
     changes.deletedPosts.add(event.postId);
     changes.posts.delete(event.postId);

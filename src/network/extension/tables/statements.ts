@@ -16,6 +16,7 @@ export function* statementsFor(tables: Tables, changes: Changes, onSkipped: (tab
     yield* insertRows('_skipped', { ...table, columns: { table_name: 'text', reason: 'text' } }, reasons);
     for (const each of skipped) onSkipped(name, each);
   }
+  yield* narrowPosts(tables, changes);
   for (const { name, hasRecords } of derived) {
     yield* deleteRows(name, 'post_id', changes.deletedPosts);
     if (hasRecords) yield* deleteRows(name, 'id', changes.deletedRecords);
@@ -53,6 +54,18 @@ function* insertRows(name: string, { columns, includeNonPublic, includeChannels 
 
 function* deleteRows(name: string, column: string, ids: ReadonlySet<string>): Generator<Write> {
   if (ids.size > 0) yield { text: `delete from schema.${name} where ${column} = any($1::uuid[])`, values: [plainArray([...ids])] };
+}
+
+function* narrowPosts(tables: Tables, { narrowedPosts }: Changes): Generator<Write> {
+  if (narrowedPosts.size === 0) return;
+  const ids = plainArray([...narrowedPosts]);
+  const names = Object.keys(tables).filter((name) => !tables[name]!.includeNonPublic);
+  yield { text: 'update schema._posts set is_public = false where id = any($1::uuid[])', values: [ids] };
+  yield {
+    text: 'delete from schema._skipped where post_id = any($1::uuid[]) and table_name = any($2::text[])',
+    values: [ids, plainArray(names)],
+  };
+  for (const name of names) yield* deleteRows(storedName(name), 'post_id', narrowedPosts);
 }
 
 function* updateHiddenAccounts({ accounts }: Changes): Generator<Write> {

@@ -6,6 +6,7 @@ import type { PostId } from '../../model/values/post-id.ts';
 import { isMeantFor } from '../../visibility/sql.ts';
 import { forEachKind, ofPost, type Source } from './source.ts';
 import { isAlsoMention } from './stored.ts';
+import { ifFollowersOnly } from '../../content/narrowing/events.ts';
 
 /** The event does not list its recipients. It adds one template row, which `completedBy` expands to one row per recipient. */
 const templateRow =
@@ -54,6 +55,7 @@ export const postUpdates = readModelTable({
     PostDeleted: ({ postId }) => [{ post_id: postId }, { cause: postId }],
     QuoteRevoked: ({ postId }) => ({ cause: postId }),
     RepostUndone: ({ postId }, { user }) => ({ post_id: postId, recipient: user, cause: 'repost' }),
+    PostNarrowed: ifFollowersOnly((postId) => ({ post_id: postId, cause: 'repost' })),
   },
   appendedByReplay: true,
   completedAfterLoad: 'true',

@@ -6,6 +6,7 @@ import { wasDeleted } from '../../identity/accounts/inactive-accounts.ts';
 import { isSilent } from '../../content/posts/details.ts';
 import { isChannelId } from '../../model/values/channel.ts';
 import { hasNoPost } from '../../model/declarations/post-removal.ts';
+import { ifFollowersOnly } from '../../content/narrowing/events.ts';
 
 /** An SQL condition. A like or repost refers to the recipient's own post, and a follow has no post. */
 const isAboutActorsPost = `kind not in ('FOLLOW', 'LIKE', 'REPOST')`;
@@ -88,7 +89,10 @@ export const notifications = readModelTable({
     PostReposted: ({ postId, authorId }, { user }) => ({ undone: false, ...keyOf(authorId, 'REPOST', user, postId) }),
     RepostUndone: ({ postId, authorId }, { user }) => ({ undone: true, ...keyOf(authorId, 'REPOST', user, postId) }),
   },
-  removedBy: { PostDeleted: ({ postId }) => ({ about: postId }) },
+  removedBy: {
+    PostDeleted: ({ postId }) => ({ about: postId }),
+    PostNarrowed: ifFollowersOnly((postId) => ({ about: postId, kind: 'REPOST' })),
+  },
   onPostRemoval: { by: 'about', where: isAboutActorsPost },
   onAccountDeletion: 'in-batches',
 });

@@ -52,7 +52,7 @@ export const publicPosts: PostIndex = {
     select '@' || id from preloaded_hidden union all select '@' || user_id from ${live}.absences where state <> 'gone'
     union all select '@' || user_id from ${live}.limitations where user_id is distinct from $3::uuid)`,
   // Posts of a limited account appear only in that account's own searches.
-  isSearchable: `not ${isInAnyChannel} and ${passesHomeRules('$3::uuid')}
+  isSearchable: `not posts.unlisted and ${passesHomeRules('$3::uuid')}
     and (not ${isLimited('posts.author_id')} or posts.author_id = $3::uuid) and ${hasConsent}`,
 };
 

@@ -11,6 +11,7 @@ import { isChannelId } from '../../model/values/channel.ts';
 import { accessKeyOf } from '../timelines/access-keys.ts';
 import type { LinkPreview } from '../../model/values/link-preview.ts';
 import { withRemovalPolicy } from '../../model/declarations/post-removal.ts';
+import type { PostNarrowed } from '../../content/narrowing/events.ts';
 
 // The search index for posts, users and channels. Each post has one row with all its words. One row per word would take three times as long to write,
 // and four times the space.
@@ -53,6 +54,13 @@ const wordChanges = (isIndexed: (details: PostContent['details']) => boolean) =>
   LinkPreviewRemoved: ({ postId }: { readonly postId: PostId }) => ({ post_id: postId, card_words: '' }),
 });
 
+const channelWordChanges = {
+  ...wordChanges((details) => details?.channel !== undefined),
+  PostNarrowed: ({ postId, channelId }: PostNarrowed) => (channelId ? { post_id: postId, access_key: accessKeyOf({ id: channelId }) } : []),
+};
+
+const matchPost = ({ postId }: { readonly postId: PostId }) => ({ post_id: postId });
+
 /** Public posts. */
 export const postWords = table({
   name: 'post_words',
@@ -65,7 +73,7 @@ export const postWords = table({
   indexes: { post_words_by_word: `using gin (${postTermsSql}, ${postSpansSql}) ${pendingListLimit}` },
   addedBy: { PostCreated: (post, eventContext) => (isPublic(post.details) && !post.history ? toWordRow(post, eventContext) : []) },
   changedBy: wordChanges(isPublic),
-  removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
+  removedBy: { PostDeleted: matchPost, PostNarrowed: matchPost },
   appendedByReplay: true,
 });
 
@@ -80,7 +88,7 @@ const historyWords = table({
       isPublic(post.details) && post.history ? { created_at: createdAtOf(post, eventContext.time), ...toWordRow(post, eventContext) } : [],
   },
   changedBy: wordChanges(isPublic),
-  removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
+  removedBy: { PostDeleted: matchPost, PostNarrowed: matchPost },
   appendedByReplay: true,
 });
 
@@ -99,8 +107,8 @@ const channelWords = table({
       return channel && !post.history ? { channel_id: channel.id, access_key: accessKeyOf(channel), ...toWordRow(post, eventContext) } : [];
     },
   },
-  changedBy: wordChanges((details) => details?.channel !== undefined),
-  removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
+  changedBy: channelWordChanges,
+  removedBy: { PostDeleted: matchPost },
   appendedByReplay: true,
 });
 
@@ -129,14 +137,14 @@ const channelHistoryWords = table({
       return { created_at, channel_id: channel.id, access_key: accessKeyOf(channel), ...toWordRow(post, eventContext) };
     },
   },
-  changedBy: wordChanges((details) => details?.channel !== undefined),
-  removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
+  changedBy: channelWordChanges,
+  removedBy: { PostDeleted: matchPost },
   appendedByReplay: true,
 });
 
 /** Every post that can be found is in one of these. */
 export const wordTables = [postWords, historyWords, channelWords, channelHistoryWords].map((each) =>
-  withRemovalPolicy(each, { by: 'post_id' }),
+  withRemovalPolicy(each, { by: 'post_id', alsoWrittenBy: ['PostNarrowed'] }),
 );
 
 /** An SQL expression for all the words by which a user is found. */

@@ -39,9 +39,13 @@ export const historyHashtags = readModelTable({
   completedBy: `select tag, post_id, posts.place, posts.created_at, access_key from batch join schema.posts on posts.id = post_id
     where posts.history and posts.migrated_id is not null`,
   completedAfterLoad: 'place in (select place from schema.post_edits)',
-  removedBy: { PostEdited: ({ postId }) => ({ post_id: postId }), PostDeleted: ({ postId }) => ({ post_id: postId }) },
+  removedBy: {
+    PostEdited: ({ postId }) => ({ post_id: postId }),
+    PostDeleted: ({ postId }) => ({ post_id: postId }),
+    PostNarrowed: ({ postId, channelId }) => (channelId ? [] : { post_id: postId }),
+  },
   appendedByReplay: true,
-  onPostRemoval: { by: 'post_id' },
+  onPostRemoval: { by: 'post_id', alsoWrittenBy: ['PostNarrowed'] },
   onAccountDeletion: 'in-batches',
 });
 

@@ -1,4 +1,5 @@
 import { readModelTable } from '../../model/declarations/table.ts';
+import { ifFollowersOnly } from '../../content/narrowing/events.ts';
 
 // These tables record removals, which the other tables do not retain. A client that resumes a subscription needs them to catch up.
 
@@ -50,10 +51,11 @@ export const entries = readModelTable({
   removedBy: {
     PostDeleted: ({ postId }) => ({ post_id: postId }),
     RepostUndone: ({ postId }, { user }) => ({ post_id: postId, owner_id: user, reposted: true }),
+    PostNarrowed: ifFollowersOnly((postId) => ({ post_id: postId, reposted: true })),
   },
   keepsRemovedIn: 'ended',
   appendedByReplay: true,
-  onPostRemoval: { by: 'post_id', alsoWrittenBy: ['RepostUndone'] },
+  onPostRemoval: { by: 'post_id', alsoWrittenBy: ['RepostUndone', 'PostNarrowed'] },
   onAccountDeletion: 'in-batches',
 });
 
@@ -111,13 +113,13 @@ export const outsideChannels = '00000000-0000-0000-0000-000000000000';
 
 const toRestorationRow = ({ channelId = outsideChannels }: { readonly channelId?: string }) => ({ channel_id: channelId });
 
-/** The position at which a post was last restored in each channel, and in none. It reappears in the middle of timelines. */
+/** The position at which a post was last restored or narrowed in each channel, and in none. That changes the middle of timelines. */
 export const lastRestorations = readModelTable({
   name: 'last_restorations',
   columns: { channel_id: 'uuid not null', place: 'bigint not null' },
   key: ['channel_id'],
   indexes: { last_restorations_by_place: '(place)' },
-  addedBy: { PostRestored: toRestorationRow },
-  removedBy: { PostRestored: toRestorationRow },
+  addedBy: { PostRestored: toRestorationRow, PostNarrowed: toRestorationRow },
+  removedBy: { PostRestored: toRestorationRow, PostNarrowed: toRestorationRow },
   onAccountDeletion: { deleteBy: ['channel_id'] },
 });

@@ -14,6 +14,7 @@ export type MigrationServices = Pick<
   | 'clock'
   | 'random'
   | 'siteKey'
+  | 'systemStreams'
   | 'hasEmbeddedLog'
 > &
   Partial<Pick<NetworkServices, 'operators'>> & { readonly cluster: Pick<NetworkServices['cluster'], 'understands'> };
@@ -35,7 +36,7 @@ export interface Batch extends Pass, Authors, Channels {}
 /** The users whom the rows of a batch refer to, by external id. */
 export interface Authors {
   readonly users: ReadonlyMap<string, Author>;
-  /** Those without an account whose row says that they are deleted. */
+  /** Those whose row says that they are deleted. While a row can still restore such an account, it is in `users` too. */
   readonly deletedUsers: ReadonlyMap<string, Pick<Author, 'isPrivate'>>;
 }
 
@@ -52,7 +53,7 @@ export interface Author extends KnownUser {
 /** The channels that the rows of a batch name, by external id. */
 export interface Channels {
   readonly channels: ReadonlyMap<string, KnownChannel>;
-  /** Those that do not exist, and whose row says that they are deleted. */
+  /** Like `deletedUsers`. */
   readonly deletedChannels: ReadonlySet<string>;
 }
 

@@ -20,8 +20,8 @@ export const externalPosts: ExternalPosts = {
     const [owner] = await findExternalIds(services.database, [channelId ?? authorId]);
     if (!owner) return false;
     if (channelId) return (await findEntriesById(services, 'channel', [owner])).get(owner)!.isHeld;
-    const entry = (await findUserEntries(services, [owner])).get(owner);
-    return entry?.isRejected === true && !entry.wasDeleted;
+    const entry = (await findUserEntries(services, [owner])).get(owner)!;
+    return entry.isRejected && !entry.wasDeleted;
   },
   restoredId: (services, externalId) => placeholderId(keyOf(services, 'post', externalId)),
   announce: (services, externalId, postId) =>

@@ -17,6 +17,9 @@ import { reconcile } from './reconcile.ts';
 import { referencesOf } from './rows/identity.ts';
 import type { InvalidRows } from './rows/invalid-rows.ts';
 import type { MigrationRow, PostRow, RowType } from './rows/types.ts';
+import { narrowChannels, narrowUsers } from './narrowing/owners.ts';
+import { narrowPosts } from './narrowing/posts.ts';
+import { currentRows, groupByIdentity } from './rows/duplicates.ts';
 
 /**
  * Applies a batch of rows, which may refer to each other in any order, and to earlier batches. A batch can be repeated or interrupted at any
@@ -25,6 +28,7 @@ import type { MigrationRow, PostRow, RowType } from './rows/types.ts';
  */
 export async function migrateRows(pass: Pass, rows: readonly MigrationRow[], invalid?: InvalidRows): Promise<MigrationResult> {
   const outcomes = new Map<MigrationRow, Outcome>();
+  const narrowed = new Set<MigrationRow>();
   const pending = <Type extends RowType>(...types: Type[]) =>
     rows.filter((row): row is Extract<MigrationRow, { type: Type }> => types.includes(row.type as Type) && !outcomes.has(row));
   async function apply<Row extends MigrationRow>(some: readonly Row[], planner: Planner<Row>): Promise<Map<Row, Outcome>> {
@@ -33,6 +37,13 @@ export async function migrateRows(pass: Pass, rows: readonly MigrationRow[], inv
     return results;
   }
 
+  /** It does not need `update`, because only adding would leave something readable that the product has made private. */
+  async function narrow<Row extends MigrationRow>(some: readonly Row[], step: (current: readonly Row[]) => Promise<Row[]>): Promise<void> {
+    if (pass.mode === 'compare' || some.length === 0) return;
+    for (const row of await step(groupByIdentity(some).flatMap((group) => currentRows(group, pass.mode)))) narrowed.add(row);
+  }
+
+  const startCommit = (await pass.services.logTail())?.commit ?? 0;
   await waitForLogTail(pass.services);
   if (invalid && pass.mode !== 'compare') await recordInvalidRows(pass.services, invalid);
   const references = rows.map((row) => referencesOf(row));
@@ -43,6 +54,8 @@ export async function migrateRows(pass: Pass, rows: readonly MigrationRow[], inv
     ofUsers,
     invalid,
   );
+  await narrow([...ofUsers.keys()], (some) => narrowUsers({ ...pass, ...authors }, some, startCommit));
+  await narrow(pending('channel'), (some) => narrowChannels(pass, some));
   const ofChannels = await apply(pending('channel'), planChannels(pass));
   const channels = await resolveChannels(
     pass,
@@ -60,12 +73,14 @@ export async function migrateRows(pass: Pass, rows: readonly MigrationRow[], inv
   await apply(pending('block'), planBlocks(batch));
   await apply(pending('follow'), planFollows(batch));
   await apply(pending('membership'), planMemberships(batch));
+  await narrow(pending('post'), (some) => narrowPosts(batch, some));
   for (const [row, refusal] of await refuseAmbiguousPosts(batch, pending('post'))) outcomes.set(row, refusal);
   const gone = pending('post').filter(isGone);
   await apply(gone, planDeletedPosts(batch));
   await apply(pending('post', 'repost'), planPosts(batch, new Map(gone.flatMap((row) => (row.deleted ? [[row.id, row]] : [])))));
   await apply(pending('like'), planLikes(batch));
   await apply(pending('record'), planRecords(batch));
+  for (const row of narrowed) if (outcomes.get(row) === 'unchanged') outcomes.set(row, pass.mode === 'create' ? 'created' : 'updated');
   return summarize(outcomes);
 }
 

@@ -14,8 +14,14 @@ import type { RemovalAuthority } from '../../content/removals/authority.ts';
 import type { LockAuthority } from '../../content/thread-locks/events.ts';
 import { lockOf } from '../../content/thread-locks/queries.ts';
 import type { ReplyRule } from '../../content/threads/events.ts';
+import { deletedAsOf, isGone } from './deletions/table.ts';
 
-export interface KnownUser {
+interface Restorable {
+  /** Null unless a row has deleted it. See `DeletionDeferred`. */
+  readonly deletedAsOf: number | null;
+}
+
+export interface KnownUser extends Restorable {
   readonly userId: UserId;
   readonly handle: Handle;
   readonly name: string;
@@ -27,7 +33,7 @@ export interface KnownUser {
   readonly bot: boolean;
 }
 
-export interface KnownPost {
+export interface KnownPost extends Restorable {
   readonly postId: PostId;
   readonly authorId: UserId;
   readonly text: string;
@@ -60,7 +66,7 @@ export interface KnownPost {
   readonly lockChangedAt: number | null;
 }
 
-export interface KnownChannel extends ChannelRules {
+export interface KnownChannel extends ChannelRules, Restorable {
   readonly channelId: UserId;
   readonly name: string;
   readonly description: string;
@@ -77,7 +83,7 @@ export function findKnownUsers(db: Queryable, externalIds: readonly string[]): P
   return findByExternalId(
     db,
     `select users.id as "userId", handle, name, bio, bot, user_data as data, users.created_at::float8 as "createdAt",
-        exists (select from ${live}.locks where locks.user_id = users.id and ended is null) as locked
+        exists (select from ${live}.locks where locks.user_id = users.id and ended is null) as locked, ${deletedAsOf('users.id')} as "deletedAsOf"
       from ${live}.external_users link join ${live}.users on users.id = link.user_id where link.external_id = wanted.id order by link.place limit 1`,
     externalIds,
   );
@@ -117,15 +123,15 @@ function knownPostColumns(prefix: TablePrefix): string {
       coalesce((select rule from ${live}.${prefix}answer_rules where thread_id = posts.id order by place desc limit 1), 'everybody') as "replyRule",
       (select json_build_object('authority', authority, 'at', removed_at) from ${live}.post_removals where post_id = posts.id) as removal,
       (select changed_at::float8 from ${live}.removal_changes where post_id = posts.id) as "removalChangedAt",
-      ${lockOf('posts.id')} as "lockedBy",
+      ${lockOf('posts.id')} as "lockedBy", ${prefix ? deletedAsOf('posts.id') : 'null::float8'} as "deletedAsOf",
       (select changed_at::float8 from ${live}.thread_locks where thread_id = posts.id order by place desc limit 1) as "lockChangedAt"`;
 }
 
-/** By external id. It omits deleted channels. */
+/** By external id. It omits the channels that are deleted permanently. */
 export function findKnownChannels(db: Queryable, externalIds: readonly string[]): Promise<Map<string, KnownChannel>> {
   return findByExternalId(
     db,
-    `select id as "channelId", name, description, access, posting
+    `select id as "channelId", name, description, access, posting, ${deletedAsOf('channels.id')} as "deletedAsOf"
       from ${live}.external_users link join ${live}.channels on channels.id = link.user_id where link.external_id = wanted.id limit 1`,
     externalIds,
   );
@@ -139,7 +145,7 @@ export async function findChannelsById(
   if (ids.length === 0) return [];
   return db.query({
     text: `select id, access = 'OPEN' as "isOpen", (select external_id from ${live}.external_users where user_id = id) as "externalId"
-      from ${live}.channels where id = any($1::uuid[]) and not deleted`,
+      from ${live}.channels where id = any($1::uuid[]) and not ${isGone('channels.id')}`,
     values: [plainArray([...new Set(ids)])],
   });
 }
@@ -162,15 +168,6 @@ export async function findKnownRecords(
     values: [JSON.stringify(wanted)],
   });
   return rows.map(({ record }) => record ?? undefined);
-}
-
-/** Counts the user's migrated posts that anyone can read. */
-export async function countOpenMigratedPosts(db: Queryable, userId: UserId): Promise<number> {
-  const [row] = await db.query<{ count: number }>({
-    text: `select count(*)::int from ${live}.posts where author_id = $1 and migrated_id is not null and not closed`,
-    values: [userId],
-  });
-  return row!.count;
 }
 
 async function findByExternalId<Row>(db: Queryable, select: string, externalIds: readonly string[]): Promise<Map<string, Row>> {

@@ -5,7 +5,7 @@ import { findOutdatedRows, findRowEntries, isOutdated, recordRows } from './ledg
 import { changedInStarling, type Outcome, type Refusal } from './outcome.ts';
 import type { Change, Plan, Planner } from './plans/plan.ts';
 import { chooseRow, contradicts, describeContradiction, groupByIdentity } from './rows/duplicates.ts';
-import { grantsAccess, isFinal, isPastPeriod } from './rows/identity.ts';
+import { grantsAccess, isDeletion, isPastPeriod } from './rows/identity.ts';
 import type { MigrationRow } from './rows/types.ts';
 import { forEachAtOnce, sendWrites, type WriteResult } from './send.ts';
 
@@ -30,7 +30,10 @@ export async function reconcile<Row extends MigrationRow>(
   if (all.length === 0) return outcomes;
   const rows = all.toSorted((a, b) => (a.createdAt ?? 0) - (b.createdAt ?? 0));
   if (pass.mode === 'compare') {
-    const superseded = await findOutdatedRows(pass.services, rows.filter(isPastPeriod));
+    const superseded = await findOutdatedRows(
+      pass.services,
+      rows.filter((row) => isPastPeriod(row) && !isDeletion(row)),
+    );
     return new Map([...(await planner(rows))].map(([row, plan]) => [row, superseded.has(row) ? 'unchanged' : toFinding(plan)]));
   }
 
@@ -118,12 +121,12 @@ function refuse({ mode }: Pass, change: Change, refusal: Refusal): Outcome {
 }
 
 function overrule({ mode }: Pass, change: Change, chosen: MigrationRow): Outcome {
-  if (mode === 'create' && change.isMissing && !isFinal(chosen)) return 'unchanged';
+  if (mode === 'create' && change.isMissing && !isDeletion(chosen)) return 'unchanged';
   return explain(change, { code: mode === 'update' ? 'outdated' : 'conflict', message: describeContradiction(chosen) });
 }
 
 const ignore = (pass: Pass, row: MigrationRow, change: Change): Outcome =>
-  isPastPeriod(row) && !isFinal(row) ? 'unchanged' : refuse(pass, change, outdated);
+  isPastPeriod(row) && !isDeletion(row) ? 'unchanged' : refuse(pass, change, outdated);
 
 function toFinding(plan: Plan): Outcome {
   if (plan === 'unchanged') return plan;

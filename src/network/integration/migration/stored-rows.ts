@@ -1,17 +1,19 @@
 import { externalIdSql } from '../../content/posts/tables.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import { isChannel } from '../../model/values/channel.ts';
-import { isDeleted } from '../../visibility/accounts-sql.ts';
+import { deletedAsOf, isGone } from './deletions/table.ts';
 import { postIdMark, type RowType } from './rows/types.ts';
 
-const accounts = `(select user_id as id, external_id, ${isChannel('user_id')} as is_channel from ${live}.external_users where external_id is not null)`;
+const accounts = `(select user_id as id, external_id, ${isChannel('user_id')} as is_channel from ${live}.external_users link
+  where external_id is not null and ${deletedAsOf('link.user_id')} is null)`;
 
 const selectPosts = (table: string): string => `select id, author_id, channel_id, ${externalIdSql} as external_id from ${table} posts
-  where ${externalIdSql} is not null and not ${isDeleted('posts.author_id')} and ${isDeleted('posts.channel_id')} is not true`;
+  where ${externalIdSql} is not null and not ${isGone('posts.author_id')} and not ${isGone('posts.channel_id')}`;
 
 /** A product need not keep a post that was removed in Starling, but one that its own row has removed still needs a row. */
 const posts = `(${selectPosts(`${live}.posts`)}
-  union all ${selectPosts(`${live}.hidden_posts`)} and not exists (select from ${live}.removal_changes where post_id = posts.id))`;
+  union all ${selectPosts(`${live}.hidden_posts`)} and not exists (select from ${live}.removal_changes where post_id = posts.id)
+    and ${deletedAsOf('posts.id')} is null)`;
 
 /** Joins `one` and `other` to two columns of a table. */
 const pairsIn = (table: string, one: string, other: string, others = accounts): string =>

@@ -22,7 +22,7 @@ export interface ChannelRow extends ChannelRules {
   readonly managerIds: readonly UserId[];
 }
 
-/** The channel of a post. A channel stays open or private forever, so each post can carry that fact. */
+/** The channel of a post. Each post carries whether it is open, so a channel that becomes private must narrow them all. */
 export interface PostChannel {
   readonly id: UserId;
   readonly open?: true;

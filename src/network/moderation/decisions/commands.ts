@@ -107,9 +107,11 @@ const endMeasures = defineCommand('EndMeasures', {
   format: 6,
   fields: { decisionId: field.id(parseDecisionId) },
   fingerprint: ['decisionId'],
-  decide({ decisionId }, { moderated }: State) {
-    const lifted = lift(decisionId, moderated);
-    return lifted.length === 0 ? accept() : accept({ type: 'MeasuresEnded', decisionId }, ...lifted);
+  decide({ decisionId }, state: State) {
+    const { limitedBy, suspendedBy } = state.moderated;
+    return [limitedBy, suspendedBy].includes(decisionId)
+      ? accept({ type: 'MeasuresEnded', decisionId }, ...lift(decisionId, state))
+      : accept();
   },
 });
 
@@ -139,7 +141,7 @@ const resolveAppeal = defineCommand('AnswerAppeal', {
     const { standing, moderated, channel } = state;
     if (standing === 'deleted') return reject('account-deleted');
     if (!moderated.appealed?.includes(command.decisionId)) return reject('already-decided');
-    const lifted = command.granted ? lift(command.decisionId, moderated) : [];
+    const lifted = command.granted ? lift(command.decisionId, state) : [];
     if (channel && lifted.length > 0) lifted.unshift({ type: 'ChannelModerated', by: command.by });
     if (command.granted && restores && removalAuthorityOf(state, restores.postId) === 'STAFF')
       lifted.push({ type: 'PostRestored', ...restores, authority: 'STAFF', by: command.by });
@@ -147,11 +149,12 @@ const resolveAppeal = defineCommand('AnswerAppeal', {
   },
 });
 
-/** Lifts the limit or suspension, if this decision is still the one that imposes it. */
-function lift(decisionId: DecisionId, { limitedBy, suspendedBy }: ModerationStatus): UserEvent[] {
+/** Lifts the limit or suspension, if this decision is still the one that imposes it. An account that a migration has deleted stays hidden. */
+function lift(decisionId: DecisionId, state: State & { readonly deferredDeletion?: object | null }): UserEvent[] {
+  const { limitedBy, suspendedBy } = state.moderated;
   const events: UserEvent[] = [];
   if (limitedBy === decisionId) events.push({ type: 'AccountUnlimited' });
-  if (suspendedBy === decisionId) events.push({ type: 'AccountRestored' });
+  if (suspendedBy === decisionId && !state.deferredDeletion) events.push({ type: 'AccountRestored' });
   return events;
 }
 

@@ -21,6 +21,7 @@ export const temporaryMeasures = readModelTable({
   },
   removedBy: {
     ModerationDecided: ({ measures }, { user }) => measures.map((measure) => ({ user_id: user, measure })),
+    MeasuresEnded: ({ decisionId }, { user }) => ({ user_id: user, decision_id: decisionId }),
     AccountUnlimited: (_, { user }) => ({ user_id: user, measure: 'LIMIT' }),
     AccountRestored: (_, { user }) => ({ user_id: user, measure: 'SUSPEND' }),
   },

@@ -6,7 +6,7 @@ import { live } from '../../model/sql/live-schema.ts';
 import { isErasedImage, type Image } from '../../model/values/image.ts';
 import { findPreviewOfVersion } from '../../content/link-previews/read.ts';
 import type { LinkPreview } from '../../model/values/link-preview.ts';
-import { isPublicOrUnlisted, type PostDetails, restrictionOf } from '../../content/posts/details.ts';
+import { isPublicOrUnlisted, type PostDetails, restrictionOf, withPrivateAudience } from '../../content/posts/details.ts';
 import { isErasedPost } from '../../content/posts/redaction.ts';
 import { postTime, type PostId } from '../../model/values/post-id.ts';
 import { isDeleted } from '../../visibility/accounts-sql.ts';
@@ -60,18 +60,19 @@ const ancestorsMax = 3;
 /** This checks no permissions: `service.ts` decides what moderators may read. */
 export async function findEvidence(sources: EvidenceServices, id: PostId, cutoff: Cutoff = cutoffAt(null)): Promise<Evidence | undefined> {
   const [found] = await sources.database.query<
-    Pick<Evidence, 'authorId' | 'handle' | 'deleted' | 'place' | 'deletedPlace'> & { isHeld: boolean }
+    Pick<Evidence, 'authorId' | 'handle' | 'deleted' | 'place' | 'deletedPlace'> & { isHeld: boolean; isNarrowed: boolean }
   >({
     name: 'evidence',
     text: `select entries.place, ended as "deletedPlace", owner_id as "authorId", handle, ended is not null or ${isDeleted('users.id')} as deleted,
-        ${isHeldPost('entries.owner_id', '$1')} as "isHeld"
+        ${isHeldPost('entries.owner_id', '$1')} as "isHeld", exists (select from ${live}.narrowed_posts where post_id = $1) as "isNarrowed"
       from ${live}.entries join ${live}.users on users.id = owner_id where post_id = $1 and not reposted`,
     values: [id],
   });
   if (found === undefined) return findReportedMessage(sources, id);
   const event = await readEventAt(sources, found.place);
   if (event?.type !== 'PostCreated') return undefined;
-  const { details, inReplyTo, time } = event;
+  const { inReplyTo, time } = event;
+  const details = found.isNarrowed ? withPrivateAudience(event.details ?? {}) : event.details;
   const edits = await readVersions(sources, id, null, cutoff.shown);
   const versions = edits.length > 0 ? edits : [{ ...details, text: event.text }];
   const shown = versions[0]!;

@@ -42,11 +42,7 @@ export async function recreateEvents(log: EventLog, { database, network }: ReadM
       if (rows === undefined) covered.clear();
       for (const row of rows ?? []) {
         const stream = (row['stream'] as StreamName | undefined) ?? userStreamOf(row['owner'] as UserId);
-        const event = toEvent(
-          restriction,
-          restriction.type === 'PostEdited' ? withoutNewMentions(await withAudience(row, log)) : row,
-          stream,
-        );
+        const event = toEvent(restriction, restriction.type === 'PostEdited' ? withoutNewMentions(row) : row, stream);
         if (event) additions.push({ stream, event });
         else covered.clear();
       }
@@ -68,14 +64,6 @@ async function select(db: Queryable, { sql }: Restriction, schema: string): Prom
     await db.query({ text: 'rollback to comparison' });
     return isAbsent ? [] : undefined;
   }
-}
-
-/** An edit repeats the audience of its post. */
-async function withAudience(row: Row, log: EventLog): Promise<Row> {
-  const position = unpackPosition(log.id, String(row['createdAt']));
-  const created = (await log.commitAt(position))!.events[position.index] as Extract<DomainEvent, { type: 'PostCreated' }>;
-  const { visibility, channel } = created.details ?? {};
-  return { ...row, details: { ...(row['details'] as Row | null), ...(visibility && { visibility }), ...(channel && { channel }) } };
 }
 
 /** A mention can give access to a post. The edit must therefore end those that it drops, and add none. */

@@ -1,4 +1,6 @@
 import type { EventType } from '../../../events/event-types.ts';
+import { holdsStream } from '../../../network/integration/migration/holds/events.ts';
+import { hasCustomAudience, restrictedToSql } from '../../../network/model/values/audience.ts';
 
 /**
  * Recreates lost events from the difference between two sets of tables: `live`, which applied them, and `rebuilt`, which did not.
@@ -24,6 +26,14 @@ const added = difference('live', 'rebuilt');
 const removed = difference('rebuilt', 'live');
 
 const user = 'user_id as owner';
+
+/** `PostDetails.visibility` for a row of `posts`. */
+const visibilityOf = (post: string): string => `coalesce(${restrictedToSql(post)}, case when ${post}.unlisted then 'unlisted' end)`;
+
+const audiencesIn = (schema: string): string =>
+  ['posts', 'hidden_posts']
+    .map((table) => `select id, author_id, channel_id, unlisted, closed, in_open_channel from ${schema}.${table}`)
+    .join(' union all ');
 
 /** In the order in which the events are appended. */
 export const restrictions: readonly Restriction[] = [
@@ -129,14 +139,23 @@ export const restrictions: readonly Restriction[] = [
   ),
   {
     type: 'PostEdited',
-    sql: `select a.author_id as owner, id as "postId", a.edit_count as number, a.text, b.place as "createdAt",
+    sql: `select a.author_id as owner, id as "postId", a.edit_count as number, a.text,
         array(select handle from rebuilt.mentions where post_id = id) as "formerHandles",
         (select jsonb_object_agg(key, value) from jsonb_each(jsonb_build_object(
           'contentWarning', a.content_warning, 'sensitive', nullif(a.sensitive, false), 'language', a.language, 'media', a.media::jsonb,
           'data', a.data, 'mentions', a.listed_mentions::jsonb, 'remote', a.remote::jsonb, 'topics', string_to_array(a.topics, ' '),
+          'visibility', ${visibilityOf('b')},
+          'channel', case when ${hasCustomAudience('b')} then jsonb_strip_nulls(jsonb_build_object('id', b.channel_id, 'open', nullif(b.in_open_channel, false))) end,
           'poll', nullif(a.poll, b.poll)::jsonb)) where value <> 'null') as details
       from live.posts a join rebuilt.posts b using (id) where a.edit_count > coalesce(b.edit_count, 0) or a.poll <> b.poll`,
   },
+  {
+    type: 'PostNarrowed',
+    sql: `select a.author_id as owner, id as "postId", a.channel_id as "channelId", ${visibilityOf('a')} as visibility
+      from (${audiencesIn('live')}) a join (${audiencesIn('rebuilt')}) b using (id)
+      where (a.unlisted, a.closed, a.in_open_channel) <> (b.unlisted, b.closed, b.in_open_channel)`,
+  },
+  added('MigrationHoldsChanged', 'migration_holds', `'${holdsStream}' as stream, kind, array[subject] as subjects, true as "isHeld"`),
   {
     type: 'AnswerRuleChanged',
     sql: `select starter as owner, thread_id as "postId", rule

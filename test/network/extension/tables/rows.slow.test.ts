@@ -64,6 +64,17 @@ test('a removed post and the records on it are hidden until it is restored, and 
   expect(await read('_all_runs', '_all_kudos')).toEqual([[], []]);
 });
 
+test('a narrowed post, and earlier and later records on it, need includeNonPublic', async () => {
+  const { run, give, act, read } = await start();
+  await run(1, 1, 1);
+  await give(2, 1, 1, 2);
+  expect(await read('runs', 'kudos')).toEqual([[1], [2]]);
+  await act(1, { type: 'PostNarrowed', postId: postIdOf(1), visibility: 'followers' });
+  await read();
+  await give(2, 2, 1, 3);
+  expect(await read('runs', 'kudos', 'all_runs', 'all_kudos')).toEqual([[], [], [1], [2, 3]]);
+});
+
 test.each(['followers', 'unlisted'] as const)(
   'a post with the visibility %s, and records on it, need includeNonPublic',
   async (visibility) => {

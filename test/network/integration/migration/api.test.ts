@@ -116,7 +116,7 @@ test('each bad row gets its own result, and the others are written', async () =>
       rejected(10, 'post-not-found', '"orphan"'),
     ],
   });
-  expect(await find('kept', 'text')).toEqual({ text: 'kept' });
+  expect(await find('kept', 'text', 'b1')).toEqual({ text: 'kept' });
   expect(await send([post('orphan', 'b1', 2, { inReplyTo: 'later' }), post('later', 'b1', 1)])).toMatchObject({ created: 2 });
 });
 
@@ -178,11 +178,11 @@ test('a rejected row counts even if the user logs in only afterwards', async () 
   expect(await send([post('of second', 'second', 1)])).toMatchObject({ rejected: [{ code: 'user-rejected' }] });
 });
 
-test("a private user's row says so if their posts came first and are public", async () => {
+test("a private user's row makes the posts private that came first, even without an update", async () => {
   const { externalId } = await product.customer();
   await send([post('too soon', externalId, 1)]);
-  const { rejected } = await send([user(externalId, { locked: true })]);
-  expect(rejected).toMatchObject([{ code: 'conflict', message: expect.stringContaining('anyone can read 1 post') }]);
+  expect(await send([user(externalId, { locked: true })])).toMatchObject({ rejected: [] });
+  expect([await find('too soon', 'id'), await find('too soon', 'visibility', externalId)]).toEqual([null, { visibility: 'FOLLOWERS' }]);
 });
 
 test('the client sends users first, and holds back posts for the rows that the server cannot attribute', async () => {
@@ -234,7 +234,8 @@ test('running it again revives nothing that was undone or deleted, also after an
   await as('u1', `mutation { deletePost(input: { id: "${goes.id}" }) { position } }`);
   await product.server.request('mutation { deleteUser(input: { externalId: "u3" }) { __typename } }');
   await product.system.runOperation({ job: 'erase', arguments: { graceMs: 0 } }, quietOperation);
-  const before = await logLength();
+  // The only new commit is the hold for the rejected user.
+  const before = (await logLength()) + 1;
   expect(await send(rows)).toMatchObject({ created: 0, unchanged: 6, rejected: [{ code: 'account-deleted' }, { code: 'user-not-found' }] });
   expect(await logLength()).toBe(before);
   expect(await find('goes', 'id')).toBeNull();

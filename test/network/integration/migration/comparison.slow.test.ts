@@ -116,21 +116,19 @@ test.for([
   await agreeOn([{ ...posts[0], channel: club }]);
 });
 
-test.for([{ visibility: 'FOLLOWERS' }, { channel: 'inner' }])(
-  'a second row with %j holds back new replies to a public post',
-  async (audience) => {
-    const root = post(JSON.stringify(audience), 'w', 1);
-    await agreeOn([user('w'), channel('inner', 'INVITATION'), root]);
-    await send([{ ...root, ...audience }, root], 'update');
-    const reply = post(`re ${root.id}`, 'w', 2, { inReplyTo: root.id });
-    expect(await codes([reply], 'update')).toEqual(['audience-unclear']);
-    const versions = [
-      { ...root, updatedAt: day(3) },
-      { ...root, ...audience, updatedAt: day(2) },
-    ];
-    expect(await codes([...versions, reply], 'update'), 'a later version decides').toEqual(['outdated']);
-  },
-);
+test('a second row with a private channel hides a public post and holds back its replies, until a later version decides', async () => {
+  const root = post('two places', 'w', 1);
+  await agreeOn([user('w'), channel('inner', 'INVITATION'), root]);
+  await send([{ ...root, channel: 'inner' }, root], 'update');
+  const reply = post(`re ${root.id}`, 'w', 2, { inReplyTo: root.id });
+  expect([await codes([reply], 'update'), await find(root.id, 'id')]).toEqual([['audience-unclear'], null]);
+  const versions = [
+    { ...root, updatedAt: day(3) },
+    { ...root, channel: 'inner', updatedAt: day(2) },
+  ];
+  expect(await codes([...versions, reply], 'update')).toEqual(['outdated']);
+  expect(await find(root.id, 'replyCount')).toEqual({ replyCount: 1 });
+});
 
 test('a deletion spares another post with its id, but not one whose author was anonymized', async () => {
   const [review, second] = [post('9', 'critic', 1), post('10', 'critic', 1)];
@@ -197,8 +195,10 @@ test.for(['user', 'channel', 'root', 'reply'] as const)('a %s that was only ever
   expect(await read()).toEqual({ inReplyTo: { createdAt: day(2), likeCount: 1, replyCount: 1, inReplyTo: { replyCount: 1, linesBelow } } });
 
   await agreeOn(version(6, true));
-  expect(await send(version(7), 'update'), 'now Starling has stored and deleted it').toMatchObject({ created: 0 });
-  expect(await codes(version(7), 'compare')).toContain('missing');
+  await agreeOn(version(7));
+  expect(await read(), 'it also returns after Starling has stored it').toMatchObject({
+    inReplyTo: { likeCount: 1, inReplyTo: { linesBelow } },
+  });
 });
 
 test.for(['before', 'after'])('a post that its author deleted stays deleted if it had a placeholder %s the ledger was lost', async (id) => {
@@ -238,7 +238,8 @@ test('a thread that has moved is reported even if its upper posts are deleted', 
   await agreeOn([user('t'), channel('from', 'OPEN'), channel('to', 'APPROVAL'), root('from'), middle, leaf]);
   for (const between of [middle, deleted(middle)]) {
     await send([root('to'), between, leaf], 'update');
-    expect(await codes([root('to'), between, leaf], 'compare')).toEqual(['different']);
+    expect(await codes([root('to'), between, leaf], 'compare')).toContain('different');
+    expect([await find('middle', 'id'), await find('bottom', 'id')]).toEqual([null, null]);
   }
 });
 
@@ -294,7 +295,7 @@ test.for(seedsToRun(6))(
         ),
         ...users.map((each) => user(each.id, each)),
         ...clubs.map((each) => channel(each.id, 'OPEN', each)),
-      ];
+      ].map((row) => ({ ...row, updatedAt: day(30 + pass) }));
       await send(rows, 'update');
       const named = new Set(
         (await send(rows, 'compare')).rejected.map(({ line }: { line: number }) => [...posts, ...users, ...clubs][line - 1]),

@@ -97,7 +97,7 @@ test("a later row takes a manager's removal over, so that the manager cannot res
   expect((await as('yan', `{ removedPost(id: "${id}") { reason } }`)).removedPost).toEqual({ reason: 'Legal' });
 });
 
-test('a removal ends with its 30 days or a deleted row, and its own row still agrees', async () => {
+test('a removal ends with its 30 days or a permanent deletion, and its own row still agrees', async () => {
   const row = post('late', 'eve', 1);
   await send([user('eve'), { ...row, removed: true }, row]);
   const { services } = product.system;
@@ -106,17 +106,17 @@ test('a removal ends with its 30 days or a deleted row, and its own row still ag
   const { rejected } = await migrateRows({ services: { ...services, clock }, mode: 'update', asHistory: false }, rows);
   expect(rejected).toMatchObject([{ code: 'post-deleted' }]);
 
-  expect(await codes([deleted(row)], 'compare')).toEqual(['different']);
-  await agreeOn([deleted(row)]);
+  expect(await codes([deleted(row, { permanent: true })], 'compare')).toEqual(['different']);
+  await agreeOn([deleted(row, { permanent: true })]);
   await agreeOn([{ ...row, removed: true }, post('below late', 'eve', 2, { inReplyTo: 'late' })]);
   expect([await codes([row], 'update'), await codes([row], 'compare')]).toEqual([['post-deleted'], ['missing']]);
 });
 
-test('a row with another audience removes its post, but does not restore it', async () => {
-  const row = post('narrowed', 'fay', 1);
+test('a row with a wider audience removes its post, but does not restore it', async () => {
+  const row = post('narrowed', 'fay', 1, { visibility: 'UNLISTED' });
   await send([user('fay'), row]);
   for (const removed of [true, false]) {
-    expect(await codes([{ ...row, visibility: 'FOLLOWERS', removed }], 'update')).toEqual(['conflict']);
+    expect(await codes([{ ...row, visibility: 'PUBLIC', removed }], 'update')).toEqual(['conflict']);
     expect(await find('narrowed', 'id')).toBeNull();
   }
 });

@@ -38,6 +38,31 @@ test('a recovery undoes a bad migration, and keeps what earlier rows have delete
   expect(await copy.codes(older, 'update')).toEqual(['outdated', 'outdated']);
 });
 
+test('a recovery restores what rows have deleted since, and keeps what they have made private or held back', async () => {
+  const rows = [
+    user('di'),
+    user('ed'),
+    channel('den', 'OPEN'),
+    post('mine', 'fay', 1),
+    post('by di', 'di', 1),
+    post('in den', 'ed', 1, { channel: 'den' }),
+  ];
+  const open = [user('shy'), channel('nook', 'OPEN'), post('by shy', 'shy', 1), post('in nook', 'ed', 1, { channel: 'nook' })];
+  const { position } = await send([user('fay'), ...rows, ...open]);
+  const gone = [rows[0]!, rows[2]!, rows[3]!].map((row) => deleted(row));
+  expect(await codes([...gone, user('shy', { locked: true }), channel('nook', 'APPROVAL'), user('fay', { locked: 1 })], 'update')).toEqual([
+    'row-invalid',
+  ]);
+
+  const copy = await recover(position);
+  const found = await Promise.all(['mine', 'by di', 'in den', 'by shy', 'in nook'].map((id) => copy.find(id, 'id')));
+  expect(found.map(Boolean)).toEqual([true, true, true, false, false]);
+  expect(await copy.codes([post('new', 'fay', 2)])).toEqual(['user-rejected']);
+  await copy.act('ed', 'joinChannel', `id: "${(await findChannel('nook', 'id')).id}"`);
+  expect(await copy.find('by shy', 'id', 'ed')).toBeNull();
+  expect(await copy.findChannel('nook', 'access memberCount')).toEqual({ access: 'APPROVAL', memberCount: 0 });
+});
+
 test('migrating again after a recovery lets nobody back in who was shut out after the point', async () => {
   const early = [user('host', { locked: true }), user('fan'), follow('fan', 'host'), post('diary', 'host', 1)];
   const { position } = await send(early);

@@ -143,7 +143,7 @@ test("an update is no edit, hides the earlier text, and leaves the author's edit
   const last = limits.editsMax + 2;
   for (let number = 2; number <= last; number++) expect(await send([version(number)], 'update')).toMatchObject({ updated: 1 });
   expect(await codes([version(3)], 'update')).toEqual(['outdated']);
-  expect(await codes([{ ...version(last), text: 'Private', visibility: 'FOLLOWERS' }], 'update')).toEqual(['conflict']);
+  expect(await codes([{ ...version(last), text: 'Private', createdAt: day(2) }], 'update')).toEqual(['conflict']);
   const { id, ...seen } = await find('p', 'id text topics editedAt edits { text }');
   expect(seen).toEqual({ text: `v${last}`, topics: [`v:${last}`], editedAt: null, edits: [] });
   expect(await as('e2', '{ unreadNotifications }')).toEqual({ unreadNotifications: 0 });
@@ -198,26 +198,24 @@ test('a comparison writes nothing, and a misspelled option is refused', async ()
   expect(await snapshot()).toEqual(before);
 });
 
-test.for([
-  ['hidden', {}, { visibility: 'FOLLOWERS' }],
-  ['moved', { channel: 'n open' }, { channel: 'n shut' }],
-] as const)('nothing new inherits the audience of a post that the product has %s since', async ([id, before, after]) => {
-  const version = (number: number, audience: object) => post(id, 'n', 1, { ...audience, updatedAt: day(number) });
-  const reply = post(`${id} 1`, 'n', 2, { inReplyTo: id });
-  await send([user('n'), channel('n open', 'OPEN'), channel('n shut', 'APPROVAL'), version(1, before), reply]);
-  const below = [{ ...reply, text: 'Secret' }, post(`${id} 2`, 'n', 3, { inReplyTo: reply.id })];
+test('nothing new inherits the audience of a post that the product has moved since', async () => {
+  const version = (number: number, club: string) => post('moved', 'n', 1, { channel: club, updatedAt: day(number) });
+  const reply = post('moved 1', 'n', 2, { inReplyTo: 'moved' });
+  await send([user('n'), channel('n open', 'OPEN'), channel('n shut', 'APPROVAL'), version(1, 'n open'), reply]);
+  const below = [{ ...reply, text: 'Secret' }, post('moved 2', 'n', 3, { inReplyTo: reply.id })];
   const held = below.map(() => 'audience-unclear');
-  expect(await codes([version(2, after), ...below], 'update')).toEqual(['conflict', ...held]);
-  expect(await codes([version(1, before), ...below], 'update')).toEqual(held);
-  expect(await codes([version(3, before), ...below], 'update')).toEqual([]);
-  expect(await codes([deleted(version(4, after)), post(`${id} 3`, 'n', 4, { inReplyTo: id })], 'update')).toEqual(held.slice(1));
+  expect(await codes([version(2, 'n shut'), ...below], 'update')).toEqual(['conflict', ...held]);
+  expect(await codes([version(1, 'n open'), ...below], 'update')).toEqual(['outdated', ...held]);
+  expect(await codes([version(3, 'n open'), ...below], 'update')).toEqual([]);
+  expect(await codes([deleted(version(4, 'n shut')), post('moved 3', 'n', 4, { inReplyTo: 'moved' })], 'update')).toEqual(held.slice(1));
 });
 
-test('an old row neither reopens a channel for posts nor undoes a deletion without a time', async () => {
+test('an old row neither reopens a channel nor undoes a deletion without a time', async () => {
   const old = [channel('o', 'OPEN', { updatedAt: day(1) }), member('o', 'o', { updatedAt: day(1) })];
   await send([user('o'), ...old]);
-  expect(await codes([channel('o', 'INVITATION', { updatedAt: day(2) }), deleted(member('o', 'o'))], 'update')).toEqual(['conflict']);
-  expect(await codes([...old, post('o', 'o', 3, { channel: 'o' })], 'update')).toEqual(['outdated', 'channel-rejected']);
+  expect(await codes([channel('o', 'INVITATION', { updatedAt: day(2) }), deleted(member('o', 'o'))], 'update')).toEqual([]);
+  expect(await codes([...old, post('o', 'o', 3, { channel: 'o' })], 'update')).toEqual(['outdated', 'outdated']);
+  expect(await find('o', 'id')).toBeNull();
 });
 
 test('a member can have a row for each period, and cannot escape a ban by joining again', async () => {
@@ -281,7 +279,7 @@ test('rows recognize, change, answer and delete a post that the product wrote to
 
 test('a post for both systems is held back like a row', async () => {
   await send([user('h1'), user('h2'), channel('h', 'OPEN'), member('h1', 'h')]);
-  await send([channel('h', 'INVITATION'), user('h2', { locked: 1 })], 'update');
+  await send([channel('h', 'secret'), user('h2', { locked: 1 })], 'update');
   for (const [author, input] of [
     ['h1', `channel: "${(await findChannel('h', 'id')).id}"`],
     ['h2', ''],

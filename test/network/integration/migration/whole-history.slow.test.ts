@@ -86,15 +86,10 @@ test('a row that could reach the wrong readers is rejected', async () => {
   expect(await codes([gone('bare', { channel: 'shut' }), unclear[3]!])).toEqual([]);
   expect(await find('w5', 'id')).toBeNull();
 
-  for (const [access, code] of [
-    ['INVITATION', 'conflict'],
-    ['secret', 'row-invalid'],
-  ] as const) {
-    const held = post(`held ${access}`, 'w', 3, { channel: 'open' });
-    expect(await codes([channel('open', access)], 'update')).toEqual([code]);
-    expect(await codes([held])).toEqual(['channel-rejected']);
-    expect(await send([channel('open', 'OPEN'), held])).toMatchObject({ created: 1 });
-  }
+  const held = post('held', 'w', 3, { channel: 'open' });
+  expect(await codes([channel('open', 'secret')], 'update')).toEqual(['row-invalid']);
+  expect(await codes([held])).toEqual(['channel-rejected']);
+  expect(await send([channel('open', 'OPEN'), held])).toMatchObject({ created: 1 });
 });
 
 test('replies stay in their thread below deleted posts and the posts of deleted users', async () => {

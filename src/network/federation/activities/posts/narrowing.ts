@@ -7,7 +7,7 @@ import type { Note } from '../../protocol/vocabulary/note.ts';
 import { coveredFrom, type Cutoffs } from '../../protocol/vocabulary/cutoffs.ts';
 import { purgeOutdatedCopy } from './removed-copies.ts';
 
-// The audience of a post never changes here, but some servers let its author narrow it. The copy then ends as if it had expired, and the new
+// The audience of a remote post never changes here, but some servers let its author narrow it. The copy then ends as if it had expired, and the new
 // version is stored as a post or a message of its own. `context` is that of the author.
 
 /** Returns the note with the audience that its author's cutoffs leave it, or undefined if they hide it. A direct message is always delivered. */

@@ -25,6 +25,13 @@ export const postPublisher: Publisher<PostJob> = {
   collect({ event, user: sender, time }, { namespace }) {
     const about = (type: PostJob['type'], postId: PostId) => ({ sender, job: { type, postId }, topic: postId });
     const stateOf = (type: PostJob['type'], postId: PostId) => ({ ...about(type, postId), isState: true, postId });
+    const retract = (postId: PostId) =>
+      ({
+        ...about('Delete', postId),
+        broadcast: 'everyone',
+        isRetraction: true,
+        objectCreatedAt: idTimestamp(postId) - clockSkewMsMax,
+      }) as const;
     switch (event.type) {
       case 'PostCreated':
         if (isCustomAudience(event.details?.visibility) || isSilent(event) || !isWrittenHere(event.postId, time)) return undefined;
@@ -39,12 +46,10 @@ export const postPublisher: Publisher<PostJob> = {
       case 'PollEnded':
         return postRefresh(sender, event.postId);
       case 'PostDeleted':
-        return {
-          ...about('Delete', event.postId),
-          broadcast: 'everyone',
-          isRetraction: true,
-          objectCreatedAt: idTimestamp(event.postId) - clockSkewMsMax,
-        };
+        return retract(event.postId);
+      // Other servers ignore the audience of an Update, so only a Delete takes a post out of their public timelines.
+      case 'PostNarrowed':
+        return event.channelId ? undefined : retract(event.postId);
       case 'PostPinned':
       case 'PostUnpinned':
         return {

@@ -52,7 +52,7 @@ const refreshSql = `with changed as materialized (
   insert into schema.popular_posts table wanted on conflict (post_id, list) do update set tier = excluded.tier, written_at = excluded.written_at`;
 
 const reactionTypes = ['PostLiked', 'PostUnliked', 'PostReposted', 'RepostUndone'] as const;
-const changeTypes = ['PostEdited', 'PostDeleted', 'PostRestored', 'ReplyDetached'] as const;
+const changeTypes = ['PostEdited', 'PostDeleted', 'PostRestored', 'PostNarrowed', 'ReplyDetached'] as const;
 
 const postIdIfOneOf = (types: readonly string[], event: DomainEvent): PostId[] =>
   types.includes(event.type) && 'postId' in event && event.postId ? [event.postId] : [];

@@ -7,6 +7,7 @@ import { inSchema } from '../../../../projections/tables/table-sql.ts';
 import { readModelTable } from '../../../model/declarations/table.ts';
 import { live } from '../../../model/sql/live-schema.ts';
 import { isInactive, isLimited } from '../../../visibility/accounts-sql.ts';
+import { ifFollowersOnly } from '../../../content/narrowing/events.ts';
 
 // A ranking counts the accounts that reacted to a post, except for its author and for limited and suspended accounts. Reading every like
 // would be too slow, so the few that do not count are listed here, and subtracted from the stored counts.
@@ -21,6 +22,7 @@ export const uncountedReactions = readModelTable({
   removedBy: {
     PostUnliked: ({ postId }, { user }) => ({ post_id: postId, user_id: user, is_repost: false }),
     RepostUndone: ({ postId }, { user }) => ({ post_id: postId, user_id: user, is_repost: true }),
+    PostNarrowed: ifFollowersOnly((postId) => ({ post_id: postId, is_repost: true })),
     PostDeleted: ({ postId }) => ({ post_id: postId }),
   },
   onAccountDeletion: 'in-batches',

@@ -7,6 +7,7 @@ import { hasMedia } from '../../../content/posts/tables.ts';
 import { postTagKeys } from '../../../content/posts/tagged-sql.ts';
 import { readModelTable } from '../../../model/declarations/table.ts';
 import { isInAnyChannel } from '../../../visibility/timelines-sql.ts';
+import { ifFollowersOnly } from '../../../content/narrowing/events.ts';
 
 // These tables let a filtered timeline read only the entries that match. They say nothing about who may read a post.
 
@@ -102,6 +103,7 @@ export const repostTags = readModelTable({
     PostEdited: ({ postId }) => ({ post_id: postId }),
     PostDeleted: ({ postId }) => ({ post_id: postId }),
     RepostUndone: ({ postId }, { user }) => ({ post_id: postId, user_id: user }),
+    PostNarrowed: ifFollowersOnly((postId) => ({ post_id: postId })),
   },
   appendedByReplay: true,
   onAccountDeletion: 'in-batches',

@@ -1,7 +1,7 @@
 import type { RecordedCommit } from '../../../../events/event-log.ts';
 import { streamOwner, type LogId, type UserId } from '../../../../events/ids.ts';
 import type { Position } from '../../../../events/position.ts';
-import type { EventType } from '../../../../events/event-types.ts';
+import type { DomainEvent, EventType } from '../../../../events/event-types.ts';
 import type { Entry, EntryRef, Repost } from '../entry.ts';
 import type { UserFollowed } from '../../../graph/follows/events.ts';
 import type { FeedEvent } from '../../../model/live/watchers.ts';
@@ -31,6 +31,9 @@ export interface Batch {
   readonly receivedAt: number;
   readonly projectedAt: number;
 }
+
+/** Such an event makes a post appear in the middle of timelines, or leave only some of them. */
+export const changesOldEntries = (event: DomainEvent) => event.type === 'PostRestored' || event.type === 'PostNarrowed';
 
 export function extractEvents(logId: LogId, commits: readonly RecordedCommit[], relevant: ReadonlySet<EventType>): EnrichedEvent[] {
   const found: EnrichedEvent[] = [];

@@ -111,7 +111,8 @@ export class EntryLists {
     for (const record of Array.from(this.#recordsOf(id))) this.#remove(record);
   }
 
-  removeRepost(id: PostId, owner: number): void {
+  /** Without an owner, it removes everyone's. */
+  removeReposts(id: PostId, owner?: number): void {
     for (const record of Array.from(this.#recordsOf(id, owner))) if (this.#store.get(record).repost !== null) this.#remove(record);
   }
 

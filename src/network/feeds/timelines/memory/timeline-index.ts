@@ -14,6 +14,7 @@ import { positionToNumber, EntryLists } from './entry-lists.ts';
 import { noMentions, type ResolvedPost } from '../../../model/rows/resolved-post.ts';
 import { asEntry } from '../../../model/rows/entry-row.ts';
 import { rowAfterPolicyChange } from '../../../content/quotes/events.ts';
+import { rowAfterNarrowing } from '../../../content/narrowing/events.ts';
 
 /** The owner under which all public posts are listed. */
 export const publicOwner = 0;
@@ -85,6 +86,10 @@ export class TimelineIndex {
     if (event.type === 'PostDeleted') {
       this.entries.removePost(event.postId);
       this.publicEntries.removePost(event.postId);
+    } else if (event.type === 'PostNarrowed') {
+      this.publicEntries.removePost(event.postId);
+      if (event.visibility === 'followers') this.entries.removeReposts(event.postId);
+      this.#changeRow(event.postId, (row) => rowAfterNarrowing(row, event));
     } else if (event.type === 'LinkPreviewAttached') {
       this.#attachPreview(event);
     } else if (event.type === 'LinkPreviewRemoved') {
@@ -96,7 +101,7 @@ export class TimelineIndex {
     } else if (event.type === 'PollRemoved') {
       this.#changeRow(event.postId, ({ poll: _poll, ...row }) => row);
     } else if (event.type === 'RepostUndone') {
-      this.entries.removeRepost(event.postId, this.relations.numberOf(user));
+      this.entries.removeReposts(event.postId, this.relations.numberOf(user));
     } else if (event.type === 'ProfileChanged') {
       this.#authors.change(this.relations.numberOf(user), profileChanges(event));
     } else if (event.type === 'JoinDateSet') {

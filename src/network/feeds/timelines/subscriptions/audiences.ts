@@ -16,6 +16,7 @@ import { changesPreferences, type DeliveryEvent } from './delivery-event.ts';
 import { shows, stillShows, isHome, timelineKey, type Timeline, type FeedStream, type AudienceView, type Audience } from './timeline.ts';
 import { isMutedOrBlocked } from '../../../visibility/accounts-policy.ts';
 import { ownerOf } from '../../../content/posts/details.ts';
+import { changesOldEntries } from '../log/events.ts';
 
 interface MutableAudience extends Audience {
   readonly view: MutableView;
@@ -74,9 +75,9 @@ export class Audiences {
         for (const audience of this.#byOwner.get(ownerOf(event.details, user)))
           if (audience.timeline.kind === 'changes' && mentionedIds.some((id) => isMutedOrBlocked(audience.view, id)))
             yield [item, audience];
-      } else if (event.type === 'PostRestored' && event.channelId) {
+      } else if (changesOldEntries(event) && event.channelId) {
         for (const audience of this.#byOwner.get(event.channelId)) if (audience.timeline.kind === 'changes') yield [item, audience];
-      } else if (changesAccount(event) || event.type === 'PostRestored') {
+      } else if (changesAccount(event) || changesOldEntries(event)) {
         // Reposts can put any account into any timeline. These events are rare, so all timelines are reset.
         for (const audience of [...this.#byTimeline.values()]) if (audience.timeline.kind === 'changes') yield [item, audience];
       } else {

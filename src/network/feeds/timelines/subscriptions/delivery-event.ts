@@ -4,7 +4,7 @@ import type { FeedItem } from '../../../model/live/feed-item.ts';
 import { filterEventTypes } from '../../../graph/filters/events.ts';
 import { followedTagEventTypes } from '../../../graph/followed-tags/events.ts';
 import { publicTagsOf } from '../../../content/posts/parts.ts';
-import type { EnrichedEvent } from '../log/events.ts';
+import { changesOldEntries, type EnrichedEvent } from '../log/events.ts';
 import { Reset } from './items.ts';
 import { otherUserOf, changesAccount } from '../../../model/live/account-events.ts';
 import type { FeedEvent } from '../../../model/live/watchers.ts';
@@ -24,9 +24,9 @@ const followedTagsOf = (post: PostCreated): string[] =>
 
 export function toDeliveryEvents(enriched: readonly EnrichedEvent[]): DeliveryEvent[] {
   const events = enriched.map(toDeliveryEvent);
-  // Thousands of posts can be restored at once, and one reset after the last of them covers all.
+  // Thousands of posts can be restored or narrowed at once, and one reset after the last of them covers all.
   const lastRestorations = new Map(
-    events.flatMap((each) => (each.event.type === 'PostRestored' ? [[each.event.channelId, each] as const] : [])),
+    events.flatMap((each) => (changesOldEntries(each.event) ? [[each.event.channelId, each] as const] : [])),
   );
   for (const { items, position } of lastRestorations.values()) items.push(new Reset(position));
   return events;

@@ -12,7 +12,7 @@ export function collectInvalidations(events: readonly DeliveryEvent[]): Invalida
     if (other !== undefined) record(position, user, other);
     else if (changesAccount(event)) record(position, user);
     else if (event.type === 'PostDeleted') record(position, event.postId);
-    else if (event.type === 'PostEdited') record(position, 'text', event.postId);
+    else if (event.type === 'PostEdited' || event.type === 'PostNarrowed') record(position, 'text', event.postId);
     else if (event.type === 'RepostUndone') record(position, event.postId, user);
     else if (event.type === 'PostUnliked') record(position, 'like', event.postId, user);
   }

@@ -8,6 +8,8 @@ import type { BlocksState } from '../../../graph/blocks/commands.ts';
 import { channelAccesses, channelPostings } from '../../../model/values/channel.ts';
 import { memberRoles } from '../rows/types.ts';
 import { subjectOf, type MigrationState } from './state.ts';
+import { operatorOnly } from '../../../model/values/operator-flag.ts';
+import type { ChannelLinksState } from '../../../content/channel-links/commands.ts';
 
 /** Like `MigrateProfile`. */
 const migrateChannel = defineCommand('MigrateChannel', {
@@ -22,6 +24,20 @@ const migrateChannel = defineCommand('MigrateChannel', {
   fingerprint: ['version'],
   decide: ({ version, ...changes }, state: MigrationState & ChannelState) =>
     version === state.profileVersion ? asMigrated(updateChannel.decide({ ...changes, type: 'UpdateChannel' }, state)) : accept(),
+});
+
+/** Makes an open channel private. Its members stay, and the sender then narrows its posts. */
+const closeChannel = defineCommand('CloseChannel', {
+  rateLimit: 'unlimited',
+  format: 11,
+  fields: { access: field.oneOf(['APPROVAL', 'INVITATION'] as const), byOperator: operatorOnly },
+  fingerprint: ['access'],
+  decide({ access }, { channel, channelLinks }: ChannelState & ChannelLinksState) {
+    if (channel!.access !== 'OPEN') return accept();
+    // A link to an open channel may have been published, and would now admit anyone who has it.
+    const ended = (channelLinks ?? []).map(({ code }) => ({ type: 'ChannelLinkEnded', code }) as const);
+    return asMigrated(accept({ type: 'ChannelRulesChanged', access, posting: channel!.posting }, { type: 'AccountLocked' }, ...ended));
+  },
 });
 
 /** A new member has followed the channel before. */
@@ -59,7 +75,9 @@ function asMigrated<Reason extends string>(decision: Decision<Reason>, subject?:
 export const channelCommands = {
   initial: {},
   rejections: [],
-  commands: [migrateChannel, migrateRole],
+  commands: [migrateChannel, closeChannel, migrateRole],
   handlers: {},
-  guard: checkChannelCommand,
+  // A channel that a row may still restore is suspended, but must be up to date when it returns.
+  guard: (command: { readonly type: string }, state: ChannelState & { readonly deferredDeletion?: object | null }) =>
+    checkChannelCommand(state.deferredDeletion ? { ...command, byOperator: true } : command, state),
 } as const;

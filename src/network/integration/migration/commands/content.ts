@@ -6,7 +6,7 @@ import { isCollectionName, isRecordKey, parseRecordId } from '../../../content/r
 import type { LockState } from '../../../graph/follow-requests/commands.ts';
 import { isDataJson } from '../../../model/values/data.ts';
 import { parsePostId } from '../../../model/values/post-id.ts';
-import type { MigrationState } from './state.ts';
+import { checkMigratedAccount, type MigrationState } from './state.ts';
 
 /** The sender has read the stream up to `version`, and left out the fields that the user has changed. */
 const migrateProfile = defineCommand('MigrateProfile', {
@@ -81,4 +81,5 @@ export const contentCommands = {
   rejections: [],
   commands: [migrateProfile, linkDeletedReply, migrateRecord],
   handlers: {},
+  guard: checkMigratedAccount,
 } as const;

@@ -8,7 +8,8 @@ import { removalAuthorityOf, removalEvents, type RemovalsState } from '../../../
 import { parseReplyRule } from '../../../content/threads/events.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import { parsePostId, type PostId } from '../../../model/values/post-id.ts';
-import { subjectOf, type MigrationState } from './state.ts';
+import { checkMigratedAccount, subjectOf, type MigrationState } from './state.ts';
+import { withCurrentAudience, type NarrowingState } from '../../../content/narrowing/commands.ts';
 
 /** A product may hide a post for reasons of its own, so a channel's managers can neither read nor restore it. */
 export const migratedRemoval = (postId: PostId, channelId: UserId | null | undefined) =>
@@ -43,7 +44,7 @@ const migratePost = defineCommand('MigratePost', {
   },
 });
 
-const isUnedited = ({ editCounts, correctionCounts }: EditsState, postId: PostId): boolean =>
+export const isUnedited = ({ editCounts, correctionCounts }: EditsState, postId: PostId): boolean =>
   editCounts?.[postId] === correctionCounts?.[postId];
 
 const correctPost = defineCommand('CorrectPost', {
@@ -62,7 +63,11 @@ const correctPost = defineCommand('CorrectPost', {
   },
   fingerprint: ['postId', 'number'],
   conflictKey: ({ postId }) => postId,
-  decide({ postId, number, text, details, formerHandles, editedAt, restores }, state: RemovalsState & EditsState) {
+  decide(
+    { postId, number, text, details: requested, formerHandles, editedAt, restores },
+    state: RemovalsState & EditsState & NarrowingState,
+  ) {
+    const details = withCurrentAudience(requested, postId, state);
     const isAvailable = restores ? (removalAuthorityOf(state, postId) ?? 'STAFF') !== 'STAFF' : state.posts?.has(postId);
     if (!isAvailable || !isUnedited(state, postId) || number !== (state.editCounts?.[postId] ?? 0) + 1) return accept();
     const history = editedAt === undefined ? {} : { editedAt };
@@ -101,4 +106,5 @@ export const postCommands = {
   rejections: [],
   commands: [migratePost, correctPost, migrateReplyRule, deleteUneditedPost],
   handlers: {},
+  guard: checkMigratedAccount,
 } as const;

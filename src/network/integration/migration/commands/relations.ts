@@ -4,7 +4,7 @@ import { field } from '../../../../events/fields.ts';
 import type { BlocksState } from '../../../graph/blocks/commands.ts';
 import type { FollowState } from '../../../graph/follows/commands.ts';
 import { parsePostId } from '../../../model/values/post-id.ts';
-import { initialMigrationState, migrationHandlers, subjectOf, type MigrationState } from './state.ts';
+import { checkMigratedAccount, initialMigrationState, migrationHandlers, subjectOf, type MigrationState } from './state.ts';
 
 // With `ends`, each of these commands ends what it would otherwise create. None has an effect on something that the user has changed.
 
@@ -87,4 +87,5 @@ export const relationCommands = {
   rejections: [],
   commands: [migrateFollow, migrateBlock, migrateLike, migrateRepost],
   handlers: migrationHandlers,
+  guard: checkMigratedAccount,
 } as const;

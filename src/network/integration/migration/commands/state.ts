@@ -3,6 +3,7 @@ import type { ActorState, EventHandlers } from '../../../../actors/decider.ts';
 import { IdSet } from '../../../../actors/id-set.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import { isChannelId } from '../../../model/values/channel.ts';
+import { checkAccountStatus, type AccountState } from '../../../identity/accounts/commands.ts';
 
 /**
  * Lets an actor tell its user's changes from those of a migration, which never overrides them. Every event counts as the user's, unless it
@@ -18,6 +19,15 @@ export interface MigrationState extends ActorState {
 }
 
 export const initialMigrationState = { migrated: undefined, settled: undefined, profileVersion: 0 } as MigrationState;
+
+/** A suspension keeps no row from making an account private, and none from updating an account that a row may still restore. */
+export function checkMigratedAccount(
+  { type, locked }: { readonly type: string; readonly locked?: boolean },
+  state: AccountState & { readonly deferredDeletion?: object | null },
+) {
+  const passesSuspension = Boolean(state.deferredDeletion) || (type === 'MigrateProfile' && locked === true);
+  return checkAccountStatus({ type, ...(passesSuspension && { byOperator: true }) }, state);
+}
 
 export const profileEvents = ['ProfileChanged', 'AccountLocked', 'AccountUnlocked', 'ChannelRulesChanged'] as const;
 

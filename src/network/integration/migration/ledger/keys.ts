@@ -2,7 +2,7 @@ import { hash } from 'node:crypto';
 import type { MigrationServices } from '../batch.ts';
 
 // The ledger is what one request tells later ones about the product's ids, and which the read model cannot: that an id belongs to something
-// deleted, that its row was rejected, or how new its latest row was.
+// deleted, or how new its latest row was.
 
 export type KeySecrets = Pick<MigrationServices, 'siteKey' | 'namespace'>;
 export type LedgerServices = KeySecrets & Pick<MigrationServices, 'database' | 'clock'>;

@@ -4,6 +4,7 @@ import { live } from '../../../model/sql/live-schema.ts';
 import type { PostId } from '../../../model/values/post-id.ts';
 import { isDeleted } from '../../../visibility/accounts-sql.ts';
 import type { LedgerServices } from './keys.ts';
+import { isHeld } from '../holds/store.ts';
 
 /** What the replies to a post need to know, even after it is gone. */
 export interface PostEntry {
@@ -25,7 +26,7 @@ export interface RecordedPost extends Required<PostEntry> {
   readonly link: { readonly parentId: PostId; readonly isRestricted: boolean } | null;
   /** It is deleted, and the log has replies to it. */
   readonly hasReplies: boolean;
-  /** The product has given the post a narrower audience than it has here. */
+  /** The product has given the post an audience that it cannot get here. */
   readonly isNarrowed: boolean;
 }
 
@@ -43,7 +44,7 @@ export async function findRecordedPosts({ database }: LedgerServices, keys: read
         case when owner_id is null then (select json_build_object('parentId', parent_id, 'isRestricted', closed)
           from ${live}.thread_links link where link.post_id = recorded.post_id) end as link,
         is_deleted is not false and exists (select from ${live}.thread_links link where link.parent_id = recorded.post_id offset 0) as "hasReplies",
-        is_narrowed is true as "isNarrowed"
+        ${isHeld('post', 'recorded.post_id')} as "isNarrowed"
       from recorded left join lateral (select owner_id, channel_id, ended is not null or ${isDeleted('entries.owner_id')} as is_deleted
         from ${live}.entries where entries.post_id = recorded.post_id and not reposted limit 1) entry on true
       where is_placeholder or owner_id is not null`,

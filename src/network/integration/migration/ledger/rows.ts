@@ -1,8 +1,9 @@
 import { plainArray } from '../../../../projections/postgres/database.ts';
-import { identityOf, isFinal, versionOf } from '../rows/identity.ts';
+import { identityOf, isDeletion, versionOf } from '../rows/identity.ts';
 import type { InvalidRows } from '../rows/invalid-rows.ts';
-import type { Common, MigrationRow } from '../rows/types.ts';
+import type { Common, MigrationRow, PostRow } from '../rows/types.ts';
 import { keyOf, type KeySecrets, type LedgerServices } from './keys.ts';
+import { isHeld } from '../holds/store.ts';
 
 /** What is known of the rows about one thing. */
 export interface RowEntry {
@@ -12,6 +13,11 @@ export interface RowEntry {
   readonly isDeleted: boolean;
   /** Set for a channel that must get no posts, because its row was rejected, and for access that must stay ended: see `EndedAccess`. */
   readonly isHeld: boolean;
+  /**
+   * The newest row of a post has made it public or unlisted, so it does not follow the audience of its author or its parent. Null in the
+   * entries of release 0.6.0.
+   */
+  readonly statesAudience: boolean | null;
 }
 
 type Identity = Parameters<typeof identityOf>[0];
@@ -23,12 +29,13 @@ export async function findRowEntries<Row extends Identity>(services: LedgerServi
   if (rows.length === 0) return new Map();
   const keys = rows.map((row) => rowKeyOf(services, row));
   const found = await services.database.query<RowEntry>({
-    text: `select found.* from unnest($1::text[]) as wanted (key), lateral (
-      select key, version::float8, is_deleted as "isDeleted", is_held as "isHeld" from starling.migrated_rows where key = wanted.key limit 1) found`,
+    text: `select wanted.key, version::float8, is_deleted is true as "isDeleted", states_audience as "statesAudience",
+        ${isHeld('row', 'wanted.key')} as "isHeld"
+      from unnest($1::text[]) as wanted (key) left join lateral (select * from starling.migrated_rows where key = wanted.key limit 1) found on true`,
     values: [plainArray(keys)],
   });
   const byKey = new Map(found.map((entry) => [entry.key, entry]));
-  return new Map(keys.map((key, index) => [rows[index]!, byKey.get(key) ?? { key, version: null, isDeleted: false, isHeld: false }]));
+  return new Map(keys.map((key, index) => [rows[index]!, byKey.get(key)!]));
 }
 
 export async function findEntriesById(
@@ -44,7 +51,8 @@ export async function findEntriesById(
 }
 
 export function isOutdated(row: MigrationRow, { version, isDeleted }: RowEntry): boolean {
-  if (version === null || isFinal(row)) return false;
+  if (version === null || row.permanent) return false;
+  if (isDeletion(row)) return (row.updatedAt ?? Infinity) < version;
   // The row that ended it or began it again may have had no time of its own, so only a later row undoes that.
   const isReversal = isDeleted !== (row.deleted === true) && !('id' in row);
   return (versionOf(row) ?? Infinity) < version + Number(isReversal);
@@ -56,23 +64,33 @@ export async function findOutdatedRows<Row extends MigrationRow>(services: Ledge
 }
 
 /** The rows must be about different things, and `entries` must have them. */
-export async function recordRows<Row extends Omit<Common, 'line'>>(
+export async function recordRows<Row extends Omit<Common, 'line'> & Partial<Pick<PostRow, 'visibility'>>>(
   { database, clock }: LedgerServices,
   rows: readonly Row[],
   entries: ReadonlyMap<Row, RowEntry>,
 ): Promise<void> {
   const changed = rows.flatMap((row) => {
-    const { key, version, isDeleted } = entries.get(row)!;
+    const { key, version, isDeleted, statesAudience } = entries.get(row)!;
     // The date of something with an id says nothing about its version, and a product may correct it.
-    const next = { version: ('id' in row ? row.updatedAt : versionOf(row)) ?? 0, isDeleted: row.deleted === true };
-    return version === null || next.version > version || next.isDeleted !== isDeleted ? { key, ...next } : [];
+    const next = {
+      version: ('id' in row ? row.updatedAt : versionOf(row)) ?? 0,
+      isDeleted: row.deleted === true,
+      statesAudience: row.visibility ? row.visibility !== 'FOLLOWERS' : statesAudience === true && row.deleted === true,
+    };
+    const isSame =
+      version !== null && next.version <= version && next.isDeleted === isDeleted && next.statesAudience === (statesAudience ?? false);
+    return isSame ? [] : { key, ...next };
   });
   if (changed.length === 0) return;
-  const columns = (['key', 'version', 'isDeleted'] as const).map((name) => plainArray(changed.map((entry) => entry[name])));
+  const columns = (['key', 'version', 'isDeleted', 'statesAudience'] as const).map((name) =>
+    plainArray(changed.map((entry) => entry[name])),
+  );
   // The order keeps concurrent requests from deadlocking.
   await database.query({
-    text: `insert into starling.migrated_rows as entry select *, false, $4::bigint from unnest($1::text[], $2::bigint[], $3::boolean[]) order by 1
+    text: `insert into starling.migrated_rows as entry (key, version, is_deleted, states_audience, is_held, recorded_at)
+      select *, false, $5::bigint from unnest($1::text[], $2::bigint[], $3::boolean[], $4::boolean[]) order by 1
       on conflict (key) do update set version = greatest(entry.version, excluded.version), is_deleted = excluded.is_deleted,
+        states_audience = excluded.states_audience,
         recorded_at = case when entry.is_deleted and excluded.is_deleted then entry.recorded_at else excluded.recorded_at end`,
     values: [...columns, Math.floor(clock.now())],
   });
@@ -91,14 +109,4 @@ export async function recordInvalidRows(services: LedgerServices, invalid: Inval
     ]),
   );
   await recordRows(services, [...entries.keys()], entries);
-}
-
-/** `isHeld` is by the channel's external id. */
-export async function recordHeldChannels(services: LedgerServices, isHeld: ReadonlyMap<string, boolean>): Promise<void> {
-  if (isHeld.size === 0) return;
-  await services.database.query({
-    text: `insert into starling.migrated_rows select key, null, false, is_held from unnest($1::text[], $2::boolean[]) as given (key, is_held)
-      order by key on conflict (key) do update set is_held = excluded.is_held`,
-    values: [[...isHeld.keys()].map((id) => rowKeyOf(services, { type: 'channel', id })), plainArray([...isHeld.values()])],
-  });
 }

@@ -48,6 +48,16 @@ alter table starling.migrated_rows add column if not exists recorded_at bigint;
 alter table starling.migrated_posts add column if not exists deleted_at bigint;`,
 };
 
+export const statedAudiences: StateTableSql = {
+  name: 'audiences that migrated rows have stated, and indexes of holds',
+  schema: 'starling',
+  sql: `
+alter table starling.migrated_rows add column if not exists states_audience boolean;
+create index if not exists held_rows on starling.migrated_rows (key) where is_held;
+create index if not exists rejected_users on starling.migrated_users (key) where is_rejected;
+create index if not exists private_users on starling.migrated_users (key) where is_private;`,
+};
+
 /** An entry is recorded before the commits of its row, so one from just before the point can belong to the omitted commits. */
 const isKept = (recordedAt: unknown, { time, lastKept }: RecoveryPoint): boolean => time === Infinity || isBy(recordedAt, lastKept.time);
 
@@ -69,7 +79,7 @@ const policies = {
 export const ledgerState: StateTable[] = [
   {
     name: 'starling.migrated_users',
-    description: 'the record of which users were migrated, and whose rows were rejected',
+    description: 'the record of which users were migrated',
     ...policies,
     // An entry says that an account was deleted only if the read model agrees.
     onRecovery: keepRows,

@@ -6,6 +6,9 @@ import { recordNarrowedPosts } from './narrowed-posts.ts';
 import { placeholderFor } from './placeholders.ts';
 import { differing, missing, remaining, type Plan, type Planner } from './plan.ts';
 import { lookUpPosts, targetOf, targetsAbove, type PostLookup, type Target } from './post-lookup.ts';
+import { findDeletionTimes } from '../deletions/plans.ts';
+import { isNewer } from './post-update.ts';
+import type { KnownPost } from '../queries.ts';
 
 const moved = { code: 'conflict', message: 'Its thread has moved. Send it and the replies below it under new ids.' } as const;
 
@@ -17,18 +20,34 @@ export function planDeletedPosts(batch: Batch): Planner<PostRow> {
       rows.flatMap(({ id, inReplyTo }) => [id, inReplyTo ?? id]),
     );
     await recordNarrowedPosts(batch, rows, posts);
-    return rows.map((row) => [row, planDeletion(batch, row, posts)]);
+    const times = await findDeletionTimes(
+      batch,
+      rows.filter(({ id }) => posts.existing.has(id)),
+    );
+    return rows.map((row) => {
+      const post = posts.existing.get(row.id);
+      return [row, post ? planStoredPost(batch, row, post, times.get(row)!) : planAbsentPost(batch, row, posts)];
+    });
   };
 }
 
-function planDeletion(batch: Batch, row: PostRow, posts: PostLookup): Plan {
-  const [what, post, known] = [named('post', row.id), posts.existing.get(row.id), targetOf(posts, row.id)];
-  if (post && !row.deleted) return differing(what, ['author'], { refusal: { code: 'conflict', message: 'Its author cannot change.' } });
-  if (post?.isEdited && !post.removal) return remaining(what, { refusal: changedInStarling });
-  if (post)
-    return remaining(what, {
-      writes: [{ userId: post.authorId, actor: `author of ${what}`, command: { type: 'DeleteUneditedPost', postId: post.postId } }],
-    });
+function planStoredPost({ users }: Batch, row: PostRow, post: KnownPost, asOf: number): Plan {
+  const [what, { postId, channelId, authorId }] = [named('post', row.id), post];
+  // The author's deleted row hides it.
+  if (!row.deleted && users.get(row.author!)?.userId === authorId) return 'unchanged';
+  if (!row.deleted) return differing(what, ['author'], { refusal: { code: 'conflict', message: 'Its author cannot change.' } });
+  if (post.deletedAsOf !== null && !row.permanent) return 'unchanged';
+  // A deleted row without a time applies whenever it arrives.
+  const wasRestoredSince = row.updatedAt !== undefined && !row.permanent && !isNewer(row, post.removalChangedAt);
+  if (!post.removal && (post.isEdited || wasRestoredSince)) return remaining(what, { refusal: changedInStarling });
+  const command = row.permanent
+    ? ({ type: 'DeleteUneditedPost', postId } as const)
+    : ({ type: 'DeferPostDeletion', postId, asOf, ...(channelId && { channelId }) } as const);
+  return remaining(what, { writes: [{ userId: authorId, actor: `author of ${what}`, command }] });
+}
+
+function planAbsentPost(batch: Batch, row: PostRow, posts: PostLookup): Plan {
+  const [what, known] = [named('post', row.id), targetOf(posts, row.id)];
   if (batch.mode === 'compare')
     return known && hidesMove(row, known, posts) ? differing(what, ['channel'], { refusal: moved }) : 'unchanged';
   if (known && !known.isPlaceholder) return 'unchanged';
@@ -58,5 +77,6 @@ function hidesMove({ inReplyTo }: PostRow, { isPlaceholder, hasReplies, channelI
 
 function wasRestricted({ users, deletedUsers }: Batch, { visibility, author = '' }: PostRow): boolean | undefined {
   if (visibility !== undefined) return visibility === 'FOLLOWERS';
-  return users.get(author)?.row ? undefined : (users.get(author) ?? deletedUsers.get(author))?.isPrivate;
+  const user = users.get(author);
+  return user?.row && !deletedUsers.has(author) ? undefined : (user ?? deletedUsers.get(author))?.isPrivate;
 }

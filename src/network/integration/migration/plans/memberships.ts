@@ -4,11 +4,13 @@ import type { MembershipRow } from '../rows/types.ts';
 import type { Write } from '../waves.ts';
 import { findFollowStates, type FollowState } from './follow-states.ts';
 import { checkUsers, differing, missing, originalTimeOf, remaining, type Plan, type Planner } from './plan.ts';
+import { grantsAccess } from '../rows/identity.ts';
 
 export function planMemberships(batch: Batch): Planner<MembershipRow> {
   const { services, users, channels, deletedChannels } = batch;
-  function checkChannel({ channel, deleted }: MembershipRow): Plan | undefined {
-    if (channels.has(channel)) return undefined;
+  function checkChannel(row: MembershipRow): Plan | undefined {
+    const { channel, deleted } = row;
+    if (channels.has(channel) && (!grantsAccess(row) || !deletedChannels.has(channel))) return undefined;
     return deleted || deletedChannels.has(channel) ? 'unchanged' : notFound('channel', channel);
   }
   return async (rows) => {

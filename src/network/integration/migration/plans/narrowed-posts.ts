@@ -6,32 +6,32 @@ import type { Batch } from '../batch.ts';
 import { findOutdatedRows } from '../ledger/rows.ts';
 import type { PostRow } from '../rows/types.ts';
 import { channelIdOf } from './channels.ts';
-import { targetOf, type PostLookup, type Target } from './post-lookup.ts';
+import { targetOf, targetsAbove, type PostLookup } from './post-lookup.ts';
+import { isAnyPostHeld, isHeld, setHolds } from '../holds/store.ts';
 
-// A product can make a post private or move it to another channel, which Starling cannot. Whatever is written below it from then on must not
-// inherit the audience that it has here.
+// A product can give a post an audience that it cannot get here, for example by moving it to another channel. Whatever is written below it from
+// then on must not inherit the audience that it has here.
 
 /** Notes which of the rows' posts have a narrower audience in the product, and which no longer do. */
 export async function recordNarrowedPosts(batch: Batch, rows: readonly PostRow[], posts: PostLookup): Promise<void> {
   if (batch.mode === 'compare') return;
   const written = rows.filter(({ id }) => targetOf(posts, id)?.authorId);
-  const narrowed = new Set(written.flatMap((row) => (isNarrower(batch, row, targetOf(posts, row.id)!) ? row.id : [])));
+  const narrowed = new Set(written.flatMap((row) => (isNarrower(batch, row, posts) ? row.id : [])));
   // A deleted row need not state its audience.
   const changed = written.filter(({ id, deleted }) =>
     posts.narrowed.has(posts.keyOf(id)) ? !narrowed.has(id) && !deleted : narrowed.has(id),
   );
   const outdated = await findOutdatedRows(batch.services, changed);
-  const ids = changed.flatMap((row) => (outdated.has(row) ? [] : row.id));
-  if (ids.length === 0) return;
-  await batch.services.database.query({
-    text: `update starling.migrated_posts entry set is_narrowed = given.is_narrowed
-      from unnest($1::text[], $2::boolean[]) as given (key, is_narrowed) where entry.key = given.key`,
-    values: [ids.map((id) => posts.keyOf(id)), plainArray(ids.map((id) => narrowed.has(id)))],
-  });
+  const current = changed.filter((row) => !outdated.has(row));
+  await setHolds(batch.services, 'post', new Map(current.map(({ id }) => [targetOf(posts, id)!.postId, narrowed.has(id)])));
 }
 
-function isNarrower(batch: Batch, { channel, visibility, author = '' }: PostRow, post: Target): boolean {
-  if (channel !== undefined) return channelIdOf(batch, channel) !== post.channelId;
+function isNarrower(batch: Batch, { id, channel, visibility, author = '', inReplyTo, deleted }: PostRow, posts: PostLookup): boolean {
+  const post = targetOf(posts, id)!;
+  const isMovedOut = post.channelId !== null && inReplyTo === undefined && channel === undefined && !deleted;
+  if (isMovedOut || (channel !== undefined && channelIdOf(batch, channel) !== post.channelId)) return true;
+  if (targetsAbove(posts, inReplyTo).some(({ channelId }) => channelId !== null && channelId !== post.channelId)) return true;
+  if (post.channelId !== null) return visibility === 'FOLLOWERS' && posts.existing.get(id)?.isInOpenChannel === true;
   return !post.isRestricted && (visibility ? visibility === 'FOLLOWERS' : batch.users.get(author)?.isPrivateInProduct === true);
 }
 
@@ -39,10 +39,10 @@ function isNarrower(batch: Batch, { channel, visibility, author = '' }: PostRow,
 export async function findBelowNarrowed({ services }: Batch, { targets }: PostLookup): Promise<Set<PostId>> {
   const rows = await services.database.query<{ id: PostId; parentId: PostId | null; isNarrowed: boolean }>({
     text: `with recursive above (id, parent_id) as (
-        select null::uuid, unnest($1::uuid[]) where (select post_id from starling.migrated_posts where is_narrowed order by 1 limit 1) is not null
+        select null::uuid, unnest($1::uuid[]) where ${isAnyPostHeld}
         union select parent_id, (select link.parent_id from ${live}.thread_links link where post_id = above.parent_id) from above)
       select id, parent_id as "parentId",
-        exists (select from starling.migrated_posts where is_narrowed and post_id = id offset 0) as "isNarrowed"
+        ${isHeld('post', 'above.id')} as "isNarrowed"
       from above where id is not null`,
     values: [plainArray([...targets.values()].map(({ postId }) => postId))],
   });

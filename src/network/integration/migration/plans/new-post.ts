@@ -26,7 +26,7 @@ export function planNewPost(batch: Batch, row: PostRow, posts: PostLookup, reade
 
   const { channelId, isRestricted } = audience;
   const [key, what, channel] = [posts.keyOf(row.id), named('post', row.id), channelId && readers.channels.get(channelId)];
-  const refusal = checkReaders(readers, row, audience, above.at(-1)?.postId);
+  const refusal = checkReaders(readers, row, { ...audience, authorId: author.userId }, above.at(-1)?.postId);
   if (refusal) return refusal;
   if (channel === undefined) {
     if (placeholder?.channelId === channelId) return 'unchanged';

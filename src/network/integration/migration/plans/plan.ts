@@ -61,8 +61,10 @@ export const isSameData = (given: DataJson | null | undefined, stored: DataJson 
 /** The plan for a row that involves users who have no account, if there are any. Whatever a deleted user did went with them. */
 export function checkUsers({ users, deletedUsers }: Batch, { deleted }: Common, ...ids: string[]): Plan | undefined {
   const absent = ids.filter((id) => !users.has(id));
+  if (!deleted && ids.some((id) => deletedUsers.has(id))) return 'unchanged';
+  // What ends while an account can still be restored must not return with it.
   if (absent.length === 0) return undefined;
-  return deleted || absent.some((id) => deletedUsers.has(id)) ? 'unchanged' : notFound('user', absent[0]!);
+  return deleted ? 'unchanged' : notFound('user', absent[0]!);
 }
 
 export const originalTimeOf = ({ services }: Batch, { createdAt = Infinity }: Common): number =>

@@ -63,7 +63,10 @@ function compareFixedFields(batch: Batch, row: PostRow, post: KnownPost, posts: 
     createdAt: post.isMigrated && idTimestamp(post.postId) !== row.createdAt,
     inReplyTo: isParentKnown ? post.parentId !== parentId : post.parentId === null,
     channel: hasMoved(batch, row, post, posts, readers),
-    visibility: post.channelId === null ? visibility !== post.visibility : post.isInOpenChannel && row.visibility === 'FOLLOWERS',
+    visibility:
+      post.channelId === null
+        ? visibility !== post.visibility
+        : post.isInOpenChannel && (row.visibility === 'FOLLOWERS' || !readers.channels.get(post.channelId)?.reference.open),
   });
 }
 
@@ -108,6 +111,6 @@ const isSameSet = (some: readonly string[], others: readonly string[]): boolean 
 function cannotChange(fields: readonly string[]): Refusal {
   return {
     code: 'conflict',
-    message: `Its ${fields.join(' and ')} cannot change. Correct the row, or delete the post and send it under a new id.`,
+    message: `Its ${fields.join(' and ')} cannot change${fields.includes('visibility') ? ' in this way' : ''}. Correct the row, or delete the post and send it under a new id.`,
   };
 }

@@ -21,7 +21,7 @@ export interface PostLookup {
   readonly existing: ReadonlyMap<string, KnownPost>;
   /** By key, because the ledger names the parent of a placeholder only in that way. A planner adds what it is about to write. */
   readonly targets: Map<string, Target>;
-  /** The keys of those that the ledger marks as narrowed. */
+  /** The keys of those that have a hold. */
   readonly narrowed: ReadonlySet<string>;
   readonly keyOf: (externalId: string) => string;
 }
@@ -36,7 +36,7 @@ export async function lookUpPosts(
     findKnownPosts(services.database, externalIds),
     findRecordedPosts(services, [...keys.values()]),
   ]);
-  const current = [...existing].map(([id, post]) => [keys.get(id)!, post] as const);
+  const current = [...existing].map(([id, post]) => [keys.get(id)!, { ...post, isDeleted: post.deletedAsOf !== null }] as const);
   const unrecorded = current.filter(
     ([key, { postId }]) => recorded.get(key)?.postId !== postId || recorded.get(key)?.isRestricted === null,
   );

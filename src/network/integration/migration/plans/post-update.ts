@@ -8,6 +8,7 @@ import { differing, missing, type Difference, type Plan } from './plan.ts';
 import { checkAudience, planContent, planFixedFields } from './post-correction.ts';
 import type { PostLookup } from './post-lookup.ts';
 import type { Readers } from './readers.ts';
+import { isLaterThan, notRestored } from '../deletions/plans.ts';
 
 /** For a post that Starling has, whether it is live or removed. What restricts it applies even if the rest of its row is refused. */
 export function planPostUpdate(batch: Batch, row: PostRow, post: KnownPost, posts: PostLookup, readers: Readers): Plan {
@@ -51,10 +52,11 @@ function planLivePost(
 }
 
 /** A row without `removed` may come from a product that knows nothing of the removal, so it undoes only that of another row. */
-function checkRestoration({ services }: Batch, row: PostRow, { removal, removalChangedAt }: KnownPost): Refusal | undefined {
+function checkRestoration({ services }: Batch, row: PostRow, { removal, removalChangedAt, deletedAsOf }: KnownPost): Refusal | undefined {
   if (removal === null) return undefined;
   if (removal.authority === 'STAFF') return kept('Staff have removed it, and only they can restore it.');
   if (removal.at + limits.removalUndoMs <= services.clock.now()) return postDeleted;
+  if (deletedAsOf !== null && !isLaterThan(row, deletedAsOf)) return notRestored;
   if (removalChangedAt === null || (row.removed === false && isNewer(row, removalChangedAt))) return undefined;
   return kept('It was removed in Starling. To restore it, send "removed": false with a later "updatedAt".');
 }
@@ -82,6 +84,6 @@ function planReplyRule({ replyRule: rule }: PostRow, { postId, parentId, replyRu
   return { fields: ['whoMayAnswer'], command: { type: 'MigrateReplyRule', postId, rule } };
 }
 
-const isNewer = ({ updatedAt = 0 }: PostRow, changedAt: number | null): boolean => changedAt === null || updatedAt > changedAt;
+export const isNewer = ({ updatedAt = 0 }: PostRow, changedAt: number | null): boolean => changedAt === null || updatedAt > changedAt;
 
 const kept = (message: string): Refusal => ({ ...changedInStarling, message });

@@ -10,8 +10,9 @@ import { missing, type Plan, type Planner } from './plan.ts';
 import { planPostUpdate } from './post-update.ts';
 import { keysAbove, lookUpPosts, targetOf, targetsAbove, type PostLookup } from './post-lookup.ts';
 import { findReactions, planReaction } from './reactions.ts';
-import { findPostChannels, type Readers } from './readers.ts';
+import { findPostChannels, findPrivateOwners, type Readers } from './readers.ts';
 import { checkFollowers } from './unapproved-followers.ts';
+import { isLaterThan } from '../deletions/plans.ts';
 
 type Row = PostRow | RepostRow;
 
@@ -24,19 +25,15 @@ export function planPosts(batch: Batch, deletions: ReadonlyMap<string, PostRow>)
     );
     const postRows = rows.filter((row) => row.type === 'post');
     if (!options?.areOverruled) await recordNarrowedPosts(batch, postRows, posts);
-    const [channels, belowNarrowed, unapproved, stale] = await Promise.all([
+    const [channels, belowNarrowed, stale] = await Promise.all([
       findPostChannels(batch, posts),
       findBelowNarrowed(batch, posts),
-      checkFollowers(
-        batch,
-        postRows.map(({ author }) => author!),
-      ),
       findOutdatedRows(
         batch.services,
         postRows.filter(({ id }) => targetOf(posts, id)?.isPlaceholder),
       ),
     ]);
-    const readers = { channels, belowNarrowed, unapproved };
+    const readers = { channels, belowNarrowed, unapproved: await checkFollowers(batch, findPrivateOwners(batch, postRows, channels)) };
     const reposts = await findReactions(
       batch,
       'reposts',
@@ -48,6 +45,8 @@ export function planPosts(batch: Batch, deletions: ReadonlyMap<string, PostRow>)
       const [post, known] = [posts.existing.get(row.id), targetOf(posts, row.id)];
       if (known && !known.isPlaceholder) {
         if (known.channelId && !channels.has(known.channelId)) return planOfDeletedChannel(batch, row, posts, readers);
+        // The reposts of a post that this row restores count again.
+        if (post && known.isDeleted && isLaterThan(row, post.deletedAsOf!)) posts.targets.set(posts.keyOf(row.id), post);
         if (post) return planPostUpdate(batch, row, post, posts, readers);
         if (known.isDeleted && batch.users.has(row.author!))
           return row.removed ? 'unchanged' : missing(named('post', row.id), { refusal: postDeleted });

@@ -32,7 +32,7 @@ export function findReactions(
 
 export function planReaction(batch: Batch, row: Row, post: Target | undefined, exists: boolean): Plan {
   if (exists === !row.deleted) return 'unchanged';
-  const settled = checkUsers(batch, row, row.user) ?? checkPost(batch, row.post, post);
+  const settled = checkUsers(batch, row, row.user) ?? (row.deleted ? undefined : checkPost(batch, row.post, post));
   if (settled) return settled;
   const { postId, authorId, isRestricted, write: after } = post!;
   if (row.type === 'repost' && isRestricted)

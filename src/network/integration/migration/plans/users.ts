@@ -1,31 +1,42 @@
 import { userIdOf } from '../../../../events/ids.ts';
 import type { Handle } from '../../../../platform/handle.ts';
-import { counted } from '../../../../text/counted.ts';
 import { isDeleted } from '../../../identity/external-users/queries.ts';
 import { assign, type Assigner } from '../../../identity/external-users/service/assign.ts';
 import { isHandleReserved } from '../../../identity/external-users/service/users.ts';
 import type { MigrationServices, Pass } from '../batch.ts';
 import { findUserEntries, recordUsers, type UserEntry } from '../ledger/users.ts';
 import { named, type Outcome, type Refusal } from '../outcome.ts';
-import { countOpenMigratedPosts, findKnownUsers, type KnownUser } from '../queries.ts';
+import { findKnownUsers, type KnownUser } from '../queries.ts';
 import type { UserRow } from '../rows/types.ts';
 import { sendCommands } from '../send.ts';
 import { keptFields, readOwnChanges } from './own-changes.ts';
-import { differing, isSameData, missing, namesOf, remaining, type Plan, type Planner } from './plan.ts';
+import { differing, isSameData, missing, namesOf, remaining, type Change, type Plan, type Planner } from './plan.ts';
+import { findDeletionTimes, planAccountRestoration } from '../deletions/plans.ts';
 
 export function planUsers(pass: Pass): Planner<UserRow> {
   const { services } = pass;
   return async (rows) => {
     const ids = rows.map(({ id }) => id);
-    const [users, accounts] = await Promise.all([findKnownUsers(services.database, ids), findUserEntries(services, ids)]);
+    const [users, accounts, times] = await Promise.all([
+      findKnownUsers(services.database, ids),
+      findUserEntries(services, ids),
+      findDeletionTimes(pass, rows),
+    ]);
     const plans = new Map<UserRow, Plan>();
     for (const row of rows) {
       const [user, wasDeleted] = [users.get(row.id), accounts.get(row.id)?.wasDeleted === true];
       const isOfFormerAccount = wasDeleted && (row.updatedAt ?? 0) < (user?.createdAt ?? 0);
       if (user === undefined) plans.set(row, planAbsent(services, row, accounts.get(row.id)));
-      else if (row.deleted) plans.set(row, isOfFormerAccount ? 'unchanged' : await planDeletion(pass, row, user));
-      // The date of a second account tells its rows from those of the first, so it stays.
-      else plans.set(row, await planProfile(pass, wasDeleted ? { ...row, createdAt: undefined } : row, user, isOfFormerAccount));
+      else if (row.deleted) plans.set(row, isOfFormerAccount ? 'unchanged' : await planDeletion(pass, row, user, times.get(row)!));
+      else {
+        // The date of a second account tells its rows from those of the first, so it stays.
+        const update = await planProfile(pass, wasDeleted ? { ...row, createdAt: undefined } : row, user, isOfFormerAccount);
+        const { userId, deletedAsOf } = user;
+        plans.set(
+          row,
+          deletedAsOf === null ? update : planAccountRestoration(row, { userId, actor: named('user', row.id), deletedAsOf }, update),
+        );
+      }
     }
     return plans;
   };
@@ -40,17 +51,29 @@ function planAbsent(services: MigrationServices, row: UserRow, entry: UserEntry 
   return missing(named('user', row.id), { run: () => createUser(services, { ...row, locked }) });
 }
 
-async function planDeletion({ services, mode }: Pass, { id }: UserRow, { userId }: KnownUser): Promise<Plan> {
+async function planDeletion(
+  { services, mode }: Pass,
+  { id, permanent }: UserRow,
+  { userId, deletedAsOf }: KnownUser,
+  asOf: number,
+): Promise<Plan> {
+  if (deletedAsOf !== null && !permanent) return 'unchanged';
   const actor = named('user', id);
   const { fields, hasWritten } = await readOwnChanges(services, userId);
   const message = 'They have written something or edited their profile in Starling. To delete the account anyway, call deleteUser.';
   if (fields.size > 0 || hasWritten) return remaining(actor, { refusal: { code: 'changed-in-starling', message } });
   // The deletion unlinks the external id, so the ledger must know the account beforehand.
-  if (mode === 'update') await recordUsers(services, new Map([[id, { userId, isRejected: undefined, isPrivate: undefined }]]));
-  return remaining(actor, { writes: [{ userId, actor, command: { type: 'DeleteSuspendedAccount' } }] });
+  if (mode === 'update') await recordUsers(services, new Map([[id, userId]]));
+  const command = permanent ? ({ type: 'DeleteSuspendedAccount' } as const) : ({ type: 'DeferAccountDeletion', asOf } as const);
+  return remaining(actor, { writes: [{ userId, actor, command }] });
 }
 
-async function planProfile({ services, mode }: Pass, row: UserRow, user: KnownUser, isOfFormerAccount: boolean): Promise<Plan> {
+async function planProfile(
+  { services, mode }: Pass,
+  row: UserRow,
+  user: KnownUser,
+  isOfFormerAccount: boolean,
+): Promise<'unchanged' | Change> {
   const fields = findDifferences(row, user, mode !== 'create');
   if (fields.length === 0) return 'unchanged';
   const actor = named('user', row.id);
@@ -78,7 +101,6 @@ async function planProfile({ services, mode }: Pass, row: UserRow, user: KnownUs
     left.includes('handle') && conflict('A handle cannot change. Omit it from the row.'),
     left.length > 0 && isOfFormerAccount && conflict('The row is older than the account, which replaces a deleted one.'),
     left.length > 0 && mode === 'create' && conflict('Starling keeps what it has, unless you ask for an update.'),
-    command.locked && (await checkEarlierPosts(services, user)),
   ].filter((reason) => typeof reason === 'object');
   const refusal = reasons[0] && {
     code: mode === 'create' ? 'conflict' : reasons[0].code,
@@ -103,15 +125,6 @@ function findDifferences({ handle, name, bio, locked, bot, data, createdAt }: Us
 }
 
 const conflict = (message: string): Refusal => ({ code: 'conflict', message });
-
-/** A row that makes an account private comes too late for the posts that earlier requests have published. */
-async function checkEarlierPosts({ database }: MigrationServices, { userId }: KnownUser): Promise<Refusal | undefined> {
-  const count = await countOpenMigratedPosts(database, userId);
-  if (count === 0) return undefined;
-  return conflict(
-    `The row makes the account private, but anyone can read ${counted(count, 'post')} that came before it. Delete those that must not be public.`,
-  );
-}
 
 /** Returns undefined if another request was faster. */
 async function createUser(services: MigrationServices, row: UserRow): Promise<Outcome | undefined> {

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { MigrationOptions } from '../batch.ts';
-import { grantsAccess, identityOf, isFinal, isPastPeriod, versionOf } from './identity.ts';
+import { grantsAccess, identityOf, isDeletion, isPastPeriod, versionOf } from './identity.ts';
 import type { MigrationRow } from './types.ts';
 
 // A file or a request can have several rows about one thing. At most one of them is written.
@@ -19,7 +19,7 @@ export function chooseRow<Row extends MigrationRow>(rows: readonly Row[], mode: 
   if (rows.length === 1) return rows[0]!;
   const ordered = mode === 'create' ? rows : rows.toReversed();
   if ('id' in rows[0]!) {
-    const candidates = currentRows(rows.some(isFinal) ? ordered.filter(isFinal) : ordered, mode);
+    const candidates = currentRows(rows.some(isDeletion) ? ordered.filter(isDeletion) : ordered, mode);
     return candidates.toSorted((a, b) => narrowestFirst(a, b) || (mode === 'create' ? 0 : newestFirst(a, b)))[0]!;
   }
   const ranked = ordered.toSorted((a, b) => newestFirst(a, b) || narrowestFirst(a, b));

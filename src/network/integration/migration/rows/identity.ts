@@ -29,8 +29,8 @@ export function versionOf(row: Omit<Common, 'line'>): number | undefined {
 /** The earliest `updatedAt` with which a deleted row that has neither an id nor `createdAt` is newer than `version`. */
 export const endTimeAfter = (version: number): number => Math.floor((version + 1) / 4);
 
-/** A user, a channel or a post that Starling has stored never returns. Anything else can end and begin again. */
-export const isFinal = (row: MigrationRow): boolean => row.deleted === true && 'id' in row;
+/** The row deletes a user, a channel or a post. Anything else only ends, and can begin again. */
+export const isDeletion = (row: MigrationRow): boolean => row.deleted === true && 'id' in row;
 
 /** Such a row can let a user read private posts. */
 export const grantsAccess = (row: MigrationRow): boolean =>

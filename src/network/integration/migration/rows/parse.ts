@@ -25,7 +25,7 @@ import {
 } from './types.ts';
 import { parsePostState, postStateFields } from './post-state.ts';
 
-const commonFields = ['createdAt', 'updatedAt', 'deleted'];
+const commonFields = ['createdAt', 'updatedAt', 'deleted', 'permanent'];
 
 const fieldsByType: Readonly<Record<RowType, readonly string[]>> = {
   user: ['id', 'handle', 'name', 'bio', 'locked', 'bot', 'data'],
@@ -93,6 +93,7 @@ function parseRow(text: string, line: number, now: number): MigrationRow {
     createdAt: readDate(fields, 'createdAt', now),
     ...(updatedAt !== undefined && { updatedAt }),
     ...(deleted && { deleted }),
+    ...(readBoolean(fields, 'permanent') && deleted && { permanent: deleted }),
   };
   return parseFields(type, deleted ? { ...fields, ...noContent } : fields, common, now);
 }

@@ -21,6 +21,8 @@ export interface Common {
   readonly updatedAt?: number;
   /** It does not exist in the product any more. */
   readonly deleted?: true;
+  /** The deletion of a user, a channel or a post cannot be undone. */
+  readonly permanent?: true;
 }
 
 export interface UserRow extends Common {

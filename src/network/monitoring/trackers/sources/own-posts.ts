@@ -33,7 +33,7 @@ function toBatch(commits: readonly RecordedCommit[], cursor: string): Batch {
     if (createsRemovedPost(events)) continue;
     const author = streamOwner(stream);
     for (const event of events) {
-      if (event.type === 'PostDeleted') batch.delete(event.postId);
+      if (event.type === 'PostDeleted' || event.type === 'PostNarrowed') batch.delete(event.postId);
       if (event.type === 'AccountDeleted' && author !== undefined) batch.deleteAuthor(author);
       if (event.type !== 'PostCreated' || event.history || event.details?.remote || author === undefined || !isPublic(event.details))
         continue;

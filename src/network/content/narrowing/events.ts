@@ -1,0 +1,53 @@
+import { defineEvent, type EventOf } from '../../../events/event-types.ts';
+import { field } from '../../../events/fields.ts';
+import type { Restriction } from '../../model/declarations/undo-rule.ts';
+import type { PostRow } from '../../model/rows/post-row.ts';
+import { parseChannelId } from '../../model/values/channel.ts';
+import { parsePostId } from '../../model/values/post-id.ts';
+
+export const narrowingFields = {
+  postId: field.id(parsePostId),
+  /** As in `PostDetails`. `channel` means that the post's channel has become private. */
+  visibility: field.oneOf(['unlisted', 'followers', 'channel'] as const),
+  /** Present if `visibility` is `channel`. */
+  channelId: field.id(parseChannelId).optional(),
+};
+
+const keepNarrowed: Restriction = {
+  describe: () => ({ noun: 'narrowed post' }),
+  carryOver(undone, kept) {
+    const posts = new Set<unknown>();
+    for (const { type, postId, restorable } of kept) {
+      if (type === 'PostCreated') posts.add(postId);
+      if (type === 'PostPurged' || (type === 'PostDeleted' && !restorable)) posts.delete(postId);
+    }
+    return undone.filter(({ postId }) => posts.has(postId));
+  },
+};
+
+export const narrowingEvents = {
+  /** From here on, the post has fewer readers than its earlier events state. No event widens an audience. */
+  PostNarrowed: defineEvent('PostNarrowed', {
+    generation: 9,
+    fields: narrowingFields,
+    affects: ['cache', 'timelines'],
+    ifUndone: keepNarrowed,
+  }),
+};
+
+export type PostNarrowed = EventOf<typeof narrowingEvents, 'PostNarrowed'>;
+
+/** Applies the event to a row in memory, with the same result as the projection. */
+export function rowAfterNarrowing(row: PostRow, { visibility, channelId }: PostNarrowed): PostRow {
+  return {
+    ...row,
+    unlisted: true,
+    ...(visibility !== 'unlisted' && { restrictedTo: visibility }),
+    ...(channelId && { channel: { id: channelId } }),
+  };
+}
+
+/** For a table that has rows only for posts outside channels that everyone can read. */
+export function ifFollowersOnly<Row>(toRow: (postId: PostNarrowed['postId']) => Row): (event: PostNarrowed) => Row[] {
+  return ({ postId, visibility }) => (visibility === 'followers' ? [toRow(postId)] : []);
+}

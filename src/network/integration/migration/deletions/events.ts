@@ -1,0 +1,27 @@
+import { defineEvent } from '../../../../events/event-types.ts';
+import { field } from '../../../../events/fields.ts';
+import { parsePostId } from '../../../model/values/post-id.ts';
+
+// An export can lack something by mistake, so a deleted row only hides what it names: it removes a post, and suspends a user or a channel.
+//
+//   DeletionDeferred ──▶ PostRestored, AccountRestored or DeletionCanceled
+//                    └─▶ PostPurged or AccountDeleted, after `removalUndoMs`
+
+export const deletionEvents = {
+  /** Follows the removal or suspension in the same commit, unless that was in force already. A recovery undoes the whole commit. */
+  DeletionDeferred: defineEvent('DeletionDeferred', {
+    generation: 9,
+    fields: {
+      /** Only a row with a later `updatedAt` cancels the deletion. */
+      asOf: field.integer,
+      /** Absent if the stream's user or channel is deleted. */
+      postId: field.id(parsePostId).optional(),
+      /** The account was suspended before, and stays so if a row cancels the deletion. */
+      wasSuspended: field.flag,
+    },
+    affects: [],
+    ifUndone: 'harmless',
+  }),
+  /** For an account that stays suspended for another reason. */
+  DeletionCanceled: defineEvent('DeletionCanceled', { generation: 9, fields: {}, affects: [], ifUndone: 'harmless' }),
+};
