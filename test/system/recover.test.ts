@@ -117,6 +117,8 @@ test('erased content stays deleted even if deletions are undone, and an erased p
   await start('erased');
   await run(['erase', '--grace', '0', '--data', at('erased')]);
   expect(await run(copyLog, 1)).toContain('has erased content that the target still contains');
+  const preview = await run(['recover', at('erased'), '--dry-run', '--until', history.position]);
+  expect(preview, 'only an erased word is not covered by what is kept').toContain('is reset: 1 account setting.');
   const output = await run(['recover', at('erased'), at('repaired'), '--until', history.position, '--undo-restrictions', 'all']);
   expect(output).toMatch(/stays deleted or is reset: 2 account settings, 1 post, 1 account, 1 invitation\./);
   expect(output).toContain('was erased: @ben.');
