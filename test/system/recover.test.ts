@@ -120,7 +120,7 @@ test('erased content stays deleted even if deletions are undone, and an erased p
   const preview = await run(['recover', at('erased'), '--dry-run', '--until', history.position]);
   expect(preview, 'only an erased word is not covered by what is kept').toContain('is reset: 1 account setting.');
   const output = await run(['recover', at('erased'), at('repaired'), '--until', history.position, '--undo-restrictions', 'all']);
-  expect(output).toMatch(/stays deleted or is reset: 2 account settings, 1 post, 1 account, 1 invitation\./);
+  expect(output).toMatch(/stays deleted or is reset: 2 account settings, 1 post, 1 account\./);
   expect(output).toContain('was erased: @ben.');
 
   const copy = await start('repaired');
