@@ -183,6 +183,7 @@ describe('what is carried over', () => {
   const restored = { ...removal, type: 'PostRestored' } as const;
   const [deleted, purged] = [{ type: 'PostDeleted', postId } as const, { type: 'PostPurged', postId } as const];
   const edited = (number: number) => ({ type: 'PostEdited', postId, number, text: `Version ${number}` }) as const;
+  const narrowed = { type: 'PostNarrowed', postId, visibility: 'followers' } as const;
   const liked = { type: 'PostLiked', postId, authorId: one } as const;
   const unliked = { ...liked, type: 'PostUnliked' } as const;
   const passkey = (keyId: string) => ({ type: 'PasskeyAdded', keyId, credentialId: 'c', publicKey: 'p', domain: 'd', name: 'n' }) as const;
@@ -228,6 +229,7 @@ describe('what is carried over', () => {
     ['restoring it', [created, ...removed], [restored], [restored]],
     ['editing and deleting a post', [created], [edited(1), edited(2), deleted], [edited(1), edited(2), deleted]],
     ['editing and deleting a later post', [], [created, edited(1), deleted], []],
+    ['narrowing a post between two edits', [created], [edited(1), narrowed, edited(2)], [edited(1), narrowed, edited(2)]],
     ['hiding a later reply', [], [created, { type: 'AnswerHidden', postId }], []],
     ['removing a like', [liked], [unliked], [unliked]],
     ['removing a later like', [], [liked, unliked], []],

@@ -5,7 +5,7 @@ import { defineEvent } from '../../../events/event-types.ts';
 import { withAddedField } from '../../../events/added-field.ts';
 import { parsePostId } from '../../model/values/post-id.ts';
 import { keepStricter } from '../../model/declarations/undo-rule.ts';
-import { keepChannelSuspended } from '../../identity/accounts/recovery.ts';
+import { keepChannelStanding } from '../../identity/accounts/recovery.ts';
 import { channelLogGeneration } from '../channel-log/events.ts';
 import { keepDemotions, keepStricterRules } from './recovery.ts';
 
@@ -83,7 +83,7 @@ export const channelEvents = {
     generation: 6,
     fields: { by: field.userId.optional() },
     affects: [],
-    ifUndone: keepChannelSuspended,
+    ifUndone: keepChannelStanding,
   }),
   /**
    * Precedes `PostDeleted` in the author's stream. A deletion that begins its commit would enter the moderation record, and thus show the post

@@ -1,6 +1,6 @@
 import { defineEvent, type EventOf } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
-import type { Restriction } from '../../model/declarations/undo-rule.ts';
+import { repeatForPost } from '../../model/declarations/withdrawal.ts';
 import type { PostRow } from '../../model/rows/post-row.ts';
 import { parseChannelId } from '../../model/values/channel.ts';
 import { parsePostId } from '../../model/values/post-id.ts';
@@ -13,25 +13,14 @@ export const narrowingFields = {
   channelId: field.id(parseChannelId).optional(),
 };
 
-const keepNarrowed: Restriction = {
-  describe: () => ({ noun: 'narrowed post' }),
-  carryOver(undone, kept) {
-    const posts = new Set<unknown>();
-    for (const { type, postId, restorable } of kept) {
-      if (type === 'PostCreated') posts.add(postId);
-      if (type === 'PostPurged' || (type === 'PostDeleted' && !restorable)) posts.delete(postId);
-    }
-    return undone.filter(({ postId }) => posts.has(postId));
-  },
-};
-
 export const narrowingEvents = {
   /** From here on, the post has fewer readers than its earlier events state. No event widens an audience. */
   PostNarrowed: defineEvent('PostNarrowed', {
     generation: 9,
     fields: narrowingFields,
     affects: ['cache', 'timelines'],
-    ifUndone: keepNarrowed,
+    // It must keep its place among the edits, which repeat the audience of their time.
+    ifUndone: repeatForPost('narrowed post'),
   }),
 };
 

@@ -7,7 +7,7 @@ import { eraseImage, isImage, isErasedImage, type Image } from '../../model/valu
 import { wholeStream, type RedactionRule } from '../../../events/redaction-rules.ts';
 import { parseHandle } from '../../../events/ids.ts';
 import { inChannel } from '../../model/declarations/undo-rule.ts';
-import { keepChannelSuspended, keepDeleted, keepLoggedOut, keepLoginChange, keepStanding } from './recovery.ts';
+import { keepChannelStanding, keepDeleted, keepLoggedOut, keepLoginChange, keepStanding } from './recovery.ts';
 import { repeat } from '../../model/declarations/withdrawal.ts';
 
 /** Omitted fields are unchanged. */
@@ -167,13 +167,13 @@ export const accountEvents = {
     generation: 3,
     fields: {},
     affects: ['cache', 'sessions', 'timelines'],
-    ifUndone: inChannel(keepChannelSuspended, keepStanding),
+    ifUndone: inChannel(keepChannelStanding, keepStanding),
   }),
   AccountRestored: defineEvent('AccountRestored', {
     generation: 3,
     fields: {},
     affects: ['cache', 'timelines'],
-    ifUndone: inChannel(keepChannelSuspended, keepStanding),
+    ifUndone: inChannel(keepChannelStanding, keepStanding),
   }),
 
   AccountDeleted: defineEvent<AccountDeleted, [true?]>({

@@ -1,11 +1,4 @@
-import {
-  findStricter,
-  switchedBy,
-  type AnyEvent,
-  type CarryOver,
-  type Restriction,
-  type Withdrawal,
-} from '../../model/declarations/undo-rule.ts';
+import type { AnyEvent, CarryOver, Restriction, Withdrawal } from '../../model/declarations/undo-rule.ts';
 import { repeat } from '../../model/declarations/withdrawal.ts';
 
 export const keepDeleted: Withdrawal = { ...repeat(), describe: (_, isChannel) => ({ noun: isChannel ? 'deletion' : 'account deletion' }) };
@@ -16,19 +9,6 @@ export const keepLoginChange = repeat('login change');
 /** The source's rows of sessions may be older than its log. */
 export const keepLoggedOut: CarryOver = { keeps: 'the end of sessions', carryOver: (undone) => undone };
 
-const suspension = switchedBy('AccountSuspended', 'AccountRestored');
-
-export const keepChannelSuspended: Restriction = {
-  describe: ({ type }) => (type === 'ChannelModerated' ? undefined : { noun: 'suspension' }),
-  // The event before a suspension names the moderator.
-  carryOver: (undone, kept) => (findStricter(suspension, undone, kept).length > 0 ? undone.slice(-2) : []),
-};
-
-const measures = [
-  { name: 'SUSPEND', imposedBy: 'AccountSuspended', liftedBy: 'AccountRestored' },
-  { name: 'LIMIT', imposedBy: 'AccountLimited', liftedBy: 'AccountUnlimited' },
-] as const;
-
 const nouns: Readonly<Record<string, string>> = {
   AccountSuspended: 'suspension',
   AccountRestored: 'lifted suspension',
@@ -37,6 +17,24 @@ const nouns: Readonly<Record<string, string>> = {
   ModerationDecided: 'moderation decision',
   AppealMade: 'appeal',
 };
+
+const isSuspended = (events: readonly AnyEvent[]): boolean =>
+  events.findLast(({ type }) => type === 'AccountSuspended' || type === 'AccountRestored')?.type === 'AccountSuspended';
+
+/** A restoration stays too, because the suspension may have been the beginning of a migration's deletion. */
+export const keepChannelStanding: Restriction = {
+  describe: ({ type }) => (type === 'ChannelModerated' ? undefined : { noun: nouns[type]! }),
+  carryOver(undone, kept) {
+    const last = undone.findLastIndex(({ type }) => type !== 'ChannelModerated');
+    // The event before it names the moderator.
+    return last >= 0 && isSuspended(undone) !== isSuspended(kept) ? undone.slice(Math.max(0, last - 1), last + 1) : [];
+  },
+};
+
+const measures = [
+  { name: 'SUSPEND', imposedBy: 'AccountSuspended', liftedBy: 'AccountRestored' },
+  { name: 'LIMIT', imposedBy: 'AccountLimited', liftedBy: 'AccountUnlimited' },
+] as const;
 
 /** An account's suspensions and limits stay together with the decisions behind them, so that they can still expire and be appealed. */
 export const keepStanding: Withdrawal = {

@@ -194,6 +194,7 @@ export const typesWithoutRisk: readonly EventType[] = [
   'AppealMade',
   'BookmarkRemoved',
   'ChannelModerated',
+  'DeletionCanceled',
   'DomainMeasureApplied',
   'DomainUnblocked',
   'FilterDeleted',

@@ -32,7 +32,6 @@ test('a recovery keeps a link ended and a post removed, and does not resume addi
   const lines = vi.spyOn(console, 'log').mockImplementation(() => undefined);
   expect(await runCommand(['recover', file, copy, '--until', point])).toBe(0);
   expect(lines.mock.calls.join('\n')).toContain('the end of links to channels');
-  const [path] = /\/@\w+\/\d+/.exec(lines.mock.calls.join('\n'))!;
   lines.mockRestore();
 
   const system = await startWholeSystem({ data: copy });
@@ -51,6 +50,6 @@ test('a recovery keeps a link ended and a post removed, and does not resume addi
   expect(await club.page(manager!)).toEqual(['Spam']);
   expect(await runCommand(['verify', '--data', copy])).toBe(0);
   const moderator = userClient(url, 'mod', site.mod.token);
-  expect(await moderator.ask(`{ removedPost(url: "${path}") { text } }`)).toEqual({ removedPost: { text: 'An insult' } });
+  expect(await moderator.ask(`{ removedPost(url: "${insult.url}") { text } }`)).toEqual({ removedPost: { text: 'An insult' } });
   expect(await news.read(moderator, 'isDefault enrollment { total }')).toEqual({ isDefault: true, enrollment: null });
 });

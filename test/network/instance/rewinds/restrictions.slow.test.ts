@@ -29,6 +29,8 @@ test('a recovery keeps later restrictions, lists them, and asks managers to chec
   for (const user of [dan, gone, back]) allOk([await club.setRole(user, 'INVITED'), await club.act(user, 'joinChannel')]);
   allOk([await club.setRole(dan, 'MANAGER'), await club.setRole(invited, 'INVITED')]);
   for (const user of [bo, cleo, dan]) await user.act('follow', `handle: "${ada.handle}"`);
+  const restored = await openClub('OPEN');
+  allOk([await restored.act(site.mod, 'suspendChannel', 'suspended: true')]);
   const group = await sendTo(ada, [bo, cleo, dan, back], 'Hello');
   const point = formatPosition((await site.system.services.logTail())!);
 
@@ -45,6 +47,7 @@ test('a recovery keeps later restrictions, lists them, and asks managers to chec
     await club.act(back, 'joinChannel'),
     await club.act(ada, 'updateChannel', 'posting: MANAGERS'),
     await suspended.act(site.mod, 'suspendChannel', 'suspended: true'),
+    await restored.act(site.mod, 'suspendChannel', 'suspended: false'),
     await deleted.act(deleted.manager, 'deleteChannel'),
     await takenOver.act(takenOver.manager, 'deleteChannel'),
     await inGroup(ada, 'removeGroupMember', `handle: "${bo.handle}"`),
@@ -85,6 +88,7 @@ test('a recovery keeps later restrictions, lists them, and asks managers to chec
   expect(await club.read(there(ada), 'posting')).toEqual({ posting: 'MANAGERS' });
   expect(await suspended.read(there(site.mod), 'status suspendedBy')).toEqual({ status: 'SUSPENDED', suspendedBy: 'mod' });
   expect(await deleted.read(there(deleted.ann), 'status')).toBeNull();
+  expect(await restored.read(there(restored.ann), 'status')).toEqual({ status: 'ACTIVE' });
   expect(await takenOver.read(there(takenOver.ann), 'status')).toEqual({ status: 'ACTIVE' });
   expect(await there(site.mod2).ask('{ viewerRole }')).toEqual({ viewerRole: null });
 

@@ -1,6 +1,7 @@
 import { defineEvent } from '../../../../events/event-types.ts';
 import { field } from '../../../../events/fields.ts';
 import { parsePostId } from '../../../model/values/post-id.ts';
+import { repeat } from '../../../model/declarations/withdrawal.ts';
 
 // An export can lack something by mistake, so a deleted row only hides what it names: it removes a post, and suspends a user or a channel.
 //
@@ -23,5 +24,10 @@ export const deletionEvents = {
     ifUndone: 'harmless',
   }),
   /** For an account that stays suspended for another reason. */
-  DeletionCanceled: defineEvent('DeletionCanceled', { generation: 9, fields: {}, affects: [], ifUndone: 'harmless' }),
+  DeletionCanceled: defineEvent('DeletionCanceled', {
+    generation: 9,
+    fields: {},
+    affects: [],
+    ifUndone: { ...repeat(), outlastsImport: true },
+  }),
 };
