@@ -43,7 +43,6 @@ export async function migrateRows(pass: Pass, rows: readonly MigrationRow[], inv
     for (const row of await step(groupByIdentity(some).flatMap((group) => currentRows(group, pass.mode)))) narrowed.add(row);
   }
 
-  const startCommit = (await pass.services.logTail())?.commit ?? 0;
   await waitForLogTail(pass.services);
   if (invalid && pass.mode !== 'compare') await recordInvalidRows(pass.services, invalid);
   const references = rows.map((row) => referencesOf(row));
@@ -54,7 +53,7 @@ export async function migrateRows(pass: Pass, rows: readonly MigrationRow[], inv
     ofUsers,
     invalid,
   );
-  await narrow([...ofUsers.keys()], (some) => narrowUsers({ ...pass, ...authors }, some, startCommit));
+  await narrow([...ofUsers.keys()], (some) => narrowUsers({ ...pass, ...authors }, some));
   await narrow(pending('channel'), (some) => narrowChannels(pass, some));
   const ofChannels = await apply(pending('channel'), planChannels(pass));
   const channels = await resolveChannels(

@@ -98,6 +98,10 @@ async function write<Row>({ services }: Pass, changes: ReadonlyMap<Row, Change>)
     services,
     [...changes.values()].flatMap(({ postEntry }) => postEntry ?? []),
   );
+  await forEachAtOnce(
+    [...changes.values()].flatMap(({ prepare }) => prepare ?? []),
+    (prepare) => prepare(),
+  );
   const results = await sendWrites(
     services,
     [...changes.values()].flatMap(({ writes = [] }) => writes),

@@ -2,7 +2,6 @@ import { decodeCommit, encodeCommit } from '../../../events/codec.ts';
 import { LogCorrupt, type EventLog } from '../../../events/event-log.ts';
 import type { DomainEvent, EventType } from '../../../events/event-types.ts';
 import { userStreamOf, type StreamName, type UserId } from '../../../events/ids.ts';
-import { unpackPosition } from '../../../events/position.ts';
 import { mentionedHandles } from '../../../network/content/posts/details.ts';
 import { eventTypes } from '../../../network/events.ts';
 import { networkProjection } from '../../../network/tables.ts';

@@ -4,6 +4,8 @@ import { channel, day, deleted, member, migrationOf, post, user } from '../../..
 import { quietOperation } from '../../../support/moderated-site.ts';
 import { useProduct } from '../../../support/product.ts';
 import { createLink } from '../../content/channel-links/links.ts';
+import { migrateRows } from '../../../../src/network/integration/migration/migrate.ts';
+import { parseLines } from '../../../../src/network/integration/migration/rows/parse.ts';
 
 const product = useProduct();
 const { send, codes, as, act, find, findChannel, userId } = migrationOf(product);
@@ -95,6 +97,24 @@ test('the posts that a private user kept public under release 0.6.0 follow their
   await product.system.services.database.query({ text: 'update starling.migrated_rows set states_audience = null' });
   expect(await codes([user('eva', { locked: true }), ...rows], 'update')).toEqual([]);
   expect(await readable(['kept public', 'unstated'])).toEqual(['kept public']);
+});
+
+test('repeating a row completes the change after its narrowing has failed, also for posts of release 0.6.0', async () => {
+  await send([user('flo'), post('interrupted', 'flo', 1)]);
+  const { services } = product.system;
+  await services.database.query({ text: 'update starling.migrated_rows set states_audience = null' });
+  // This is how a cluster answers until its last node has been upgraded.
+  const sendAll: typeof services.commands.sendAll = async (id, requests) =>
+    requests[0].command.type === 'NarrowPost'
+      ? [{ outcome: 'unavailable', reason: 'upgrade-in-progress' }]
+      : services.commands.sendAll(id, requests);
+  const row = user('flo', { locked: true });
+  const pass = { services: { ...services, commands: { ...services.commands, sendAll } }, mode: 'update', asHistory: false } as const;
+  await expect(migrateRows(pass, parseLines([JSON.stringify(row)], 1, Date.now()).rows)).rejects.toMatchObject({
+    extensions: { code: 'OVERLOADED' },
+  });
+  expect(await send([row], 'update')).toMatchObject({ updated: 1 });
+  expect(await readable(['interrupted'])).toEqual([]);
 });
 
 test('a row makes a suspended user private, so that the end of the suspension publishes nothing', async () => {

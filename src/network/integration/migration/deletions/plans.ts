@@ -28,7 +28,7 @@ export function planAccountRestoration(
   update: 'unchanged' | Change,
 ): Plan {
   if (!isLaterThan(row, deletedAsOf)) return missing(actor, { refusal: notRestored });
-  const { writes = [], refusal } = update === 'unchanged' ? {} : update;
+  const { prepare, writes = [], refusal } = update === 'unchanged' ? {} : update;
   const command = { type: 'CancelAccountDeletion', updatedAt: row.updatedAt! } as const;
-  return differing(actor, ['deleted'], { writes: [...writes, { userId, actor, command, after: writes.at(-1) }], refusal });
+  return differing(actor, ['deleted'], { prepare, writes: [...writes, { userId, actor, command, after: writes.at(-1) }], refusal });
 }

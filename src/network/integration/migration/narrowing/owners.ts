@@ -11,11 +11,11 @@ import { narrow, restrictThreads } from './write.ts';
 // Both functions compare with what is stored, not with the previous row, so a repeated row completes an interrupted change. They return the
 // rows that have changed something.
 
-/** Makes the earlier posts of private users followers-only. Call it once their rows have locked the accounts. */
-export async function narrowUsers({ services, users }: Pass & Authors, all: readonly UserRow[], startCommit: number): Promise<UserRow[]> {
+/** Makes the earlier posts of private users followers-only, for accounts that were locked in Starling or while a post was on its way. */
+export async function narrowUsers({ services, users }: Pass & Authors, all: readonly UserRow[]): Promise<UserRow[]> {
   const rows = all.filter(({ id, locked }) => locked && users.get(id)?.isPrivateInProduct);
   const userIdOf = ({ id }: UserRow) => users.get(id)!.userId;
-  const posts = await findPostsBeforeLock(services, [...new Set(rows.map(userIdOf))], startCommit);
+  const posts = await findPostsBeforeLock(services, [...new Set(rows.map(userIdOf))]);
   await restrictThreads(services, posts);
   const authors = new Set(posts.map(({ authorId }) => authorId));
   return rows.filter((row) => authors.has(userIdOf(row)));

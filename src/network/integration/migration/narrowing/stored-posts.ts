@@ -32,27 +32,31 @@ const commitOf = (place: string): string => `${place} / ${limits.eventsPerCommit
 
 const selectLock = `select max(place) as place from ${live}.locks where user_id = owner.id and ended is null`;
 
-/**
- * The posts that anyone can read, and that these users wrote before their accounts became private. It omits those whose rows say so.
- * `startCommit` is where the log ended before this request.
- */
-export async function findPostsBeforeLock(
-  services: MigrationServices,
-  userIds: readonly UserId[],
-  startCommit: number,
-): Promise<StoredPost[]> {
+const outsideChannels = [isOnAuthorsTimeline, isAuthorsHistory];
+
+/** A user's posts that anyone can read, except those whose rows say so. */
+export async function findPublicPosts(services: MigrationServices, userId: UserId): Promise<StoredPost[]> {
+  const posts = await services.database.query<StoredPost>({
+    text: selectPosts('author_id = $1 and not closed', outsideChannels),
+    values: [userId],
+  });
+  const entries = await findEntries(services, posts);
+  return posts.filter((post) => !entries.get(post)?.statesAudience);
+}
+
+/** Like `findPublicPosts`, for the posts that private users wrote before their accounts became private. */
+export async function findPostsBeforeLock(services: MigrationServices, userIds: readonly UserId[]): Promise<StoredPost[]> {
   if (userIds.length === 0) return [];
-  const select = selectPosts('author_id = owner.id and place < lock.place and not closed', [isOnAuthorsTimeline, isAuthorsHistory]);
-  const posts = await services.database.query<StoredPost & { wasLocked: boolean }>({
-    text: `select found.*, ${commitOf('lock.place')} <= $2 as "wasLocked"
-      from unnest($1::uuid[]) as owner (id), lateral (${selectLock}) lock, lateral (${select}) found`,
-    values: [plainArray(userIds), startCommit],
+  const select = selectPosts('author_id = owner.id and place < lock.place and not closed', outsideChannels);
+  const posts = await services.database.query<StoredPost>({
+    text: `select found.* from unnest($1::uuid[]) as owner (id), lateral (${selectLock}) lock, lateral (${select}) found`,
+    values: [plainArray(userIds)],
   });
   const entries = await findEntries(services, posts);
   return posts.filter((post) => {
     const { version = null, statesAudience } = entries.get(post) ?? {};
     // Release 0.6.0 did not record what a row stated, and let the product keep such posts public. Their own rows decide.
-    return !(statesAudience ?? (post.wasLocked && version !== null));
+    return !(statesAudience ?? version !== null);
   });
 }
 

@@ -22,6 +22,8 @@ export interface Change {
   readonly difference: string;
   /** The change is made once the last of these is recorded. */
   readonly writes?: readonly Write[];
+  /** Runs before the writes. */
+  readonly prepare?: (() => Promise<void>) | undefined;
   /** Takes the place of `writes` if the change needs more than commands. Returns undefined if another request was faster. */
   readonly run?: () => Promise<Outcome | undefined>;
   /** It is recorded before the writes. */

@@ -12,6 +12,8 @@ import { sendCommands } from '../send.ts';
 import { keptFields, readOwnChanges } from './own-changes.ts';
 import { differing, isSameData, missing, namesOf, remaining, type Change, type Plan, type Planner } from './plan.ts';
 import { findDeletionTimes, planAccountRestoration } from '../deletions/plans.ts';
+import { findPublicPosts } from '../narrowing/stored-posts.ts';
+import { restrictThreads } from '../narrowing/write.ts';
 
 export function planUsers(pass: Pass): Planner<UserRow> {
   const { services } = pass;
@@ -107,7 +109,9 @@ async function planProfile(
     message: reasons.map(({ message }) => message).join(' '),
   };
   const shown = mode === 'compare' || left.length === 0 ? fields : left;
-  return { ...differing(actor, shown, { writes, refusal }), isMissing: mode === 'create' && writes.length > 0 };
+  // The lock comes last, so that repeating the row completes an interrupted change.
+  const prepare = command.locked ? async () => restrictThreads(services, await findPublicPosts(services, user.userId)) : undefined;
+  return { ...differing(actor, shown, { prepare, writes, refusal }), isMissing: mode === 'create' && writes.length > 0 };
 }
 
 /** Unless `isExact`, null makes no claim about a field, and neither does the date. */
