@@ -134,9 +134,6 @@ const exempt: CommandModule = {
   },
 };
 
-const mastodonWarning =
-  "This suspension has no end, so Mastodon servers permanently delete their copy of a member's account after 30 days, with its posts and follows. To prevent that, restore the account before then, or use the website to suspend it for a limited time.";
-
 const suspend: CommandModule = {
   spec: {
     ...systemSettings,
@@ -145,13 +142,11 @@ const suspend: CommandModule = {
     positionals: [{ name: 'HANDLE', description: 'the account to suspend' }],
     options: jsonOption,
     notes: [
-      'If the site federates, other servers are told, but some go on showing the posts that they have. An account of another server stops following your members, also after you restore it.',
-      mastodonWarning,
+      'If the site federates, other servers hide the account for at most 28 days, and some go on showing its posts. An account of another server stops following your members, also after you restore it.',
     ],
   },
   async run(args, context) {
     const user = await context.doOperation(suspendOperation, { handle: args.positionals[0] }, await adminOperationTarget(args));
-    if (user.announced) context.terminal.notice(mastodonWarning);
     return printResult(args, context, user, `${user.handle} is suspended.`);
   },
 };

@@ -108,7 +108,7 @@ export const federationLimits = {
   listImportFailuresShownMax: 500,
   /** Time for which such an import runs and keeps its report. */
   listImportKeptMs: 14 * 24 * 3_600_000,
-  /** Time for which other servers are told about a suspension that has an end. Mastodon deletes an account after 30 days of it. */
+  /** Time for which other servers are told about a suspension. Mastodon deletes an account after 30 days of it. */
   suspensionAnnouncedMsMax: 28 * 24 * 3_600_000,
   /** Time between two suspensions of a member for the second to be announced for the full time again. */
   suspensionBreakMsMin: 7 * 24 * 3_600_000,

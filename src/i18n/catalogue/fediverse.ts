@@ -201,13 +201,13 @@ export const fediverseTexts = {
     ja: '他のサーバーにも通知されますが、投稿を表示し続けるサーバーもあります。そこからも削除するには投稿を取り下げてください。',
     ar: 'تُبلَّغ الخوادم الأخرى، لكن بعضها يواصل عرض منشوراته. أزل المنشور لحذفه هناك أيضًا.',
   },
-  'fediverse.suspendDeletionHint': {
-    en: 'If the suspension has no end, Mastodon servers delete the account permanently after 30 days, even if you lift it later. If it has an end, other servers hide the account for at most 28 days.',
-    de: 'Hat die Sperre kein Ende, löschen Mastodon-Server das Konto nach 30 Tagen endgültig, auch wenn du sie später aufhebst. Hat sie ein Ende, verbergen andere Server das Konto höchstens 28 Tage lang.',
-    es: 'Si la suspensión no tiene fin, los servidores de Mastodon eliminan la cuenta para siempre a los 30 días, aunque la levantes después. Si tiene fin, los otros servidores ocultan la cuenta 28 días como máximo.',
-    fr: 'Si la suspension n’a pas de fin, les serveurs Mastodon suppriment définitivement le compte après 30 jours, même si tu la lèves plus tard. Si elle a une fin, les autres serveurs masquent le compte pendant 28 jours au plus.',
-    ja: '無期限に停止すると、後で解除しても、Mastodonのサーバーは30日後にアカウントを完全に削除します。期限がある場合、他のサーバーでアカウントが非表示になるのは最長28日間です。',
-    ar: 'إذا كان الإيقاف بلا نهاية، تحذف خوادم Mastodon الحساب نهائيًا بعد 30 يومًا، حتى لو رفعته لاحقًا. وإذا كانت له نهاية، تخفي الخوادم الأخرى الحساب 28 يومًا على الأكثر.',
+  'fediverse.suspendDurationHint': {
+    en: 'Other servers hide a suspended account for at most 28 days.',
+    de: 'Andere Server verbergen ein gesperrtes Konto höchstens 28 Tage lang.',
+    es: 'Los otros servidores ocultan una cuenta suspendida 28 días como máximo.',
+    fr: 'Les autres serveurs masquent un compte suspendu pendant 28 jours au plus.',
+    ja: '停止したアカウントが他のサーバーで非表示になるのは最長28日間です。',
+    ar: 'تخفي الخوادم الأخرى الحساب الموقوف 28 يومًا على الأكثر.',
   },
   'fediverse.moderationReason': { en: 'Reason', de: 'Begründung', es: 'Motivo', fr: 'Motif', ja: '理由', ar: 'السبب' },
   'fediverse.title': {

@@ -57,12 +57,7 @@ export const exemptOperation = defineOperation('exempt-user', { handle: accountA
   return { ...user, exempt: !input.remove };
 });
 
-/** The result has `announced` if the account is a member's, and the site federates or has done so. */
-export const suspendOperation = defineOperation('suspend-user', { handle: accountArg }, async (node, { handle }, context) => {
-  const caller = asOperator(node, context);
-  const announced = !isRemoteHandle(handle) && Boolean((await serverKeySetting.read(node.log)).value);
-  return { ...(await changeAccount(caller, handle, suspendAccount, 'is already suspended')), ...(announced && { announced }) };
-});
+export const suspendOperation = defineAccountOperation('suspend-user', suspendAccount, 'is already suspended');
 
 export const restoreOperation = defineAccountOperation('restore-user', restoreAccount, 'is not suspended');
 

@@ -79,15 +79,13 @@ describe('the timer that deletes a suspended account', () => {
     expect(state()).toBe('suspended');
   });
 
-  test('runs only while the suspension has no end, which the command line is told', async () => {
-    const { member, passDays, state } = await newMember('forever');
-    expect(await runOperation('suspend-user', member)).toMatchObject({ announced: true });
+  test('never runs out on a suspension without an end, whose withdrawal is not repeated forever', async () => {
+    const { member, passDays } = await newMember('forever');
+    await runOperation('suspend-user', member);
     await settled();
-    expect(await passDays(29)).toBe('suspended');
-    await decide(member, 'SUSPEND', 30);
-    expect(state()).toBe('shown');
-    await decide(member, 'SUSPEND');
-    expect([state(), await passDays(30)]).toEqual(['suspended', 'deleted']);
+    expect([await passDays(27), await passDays(1), await passDays(7)]).toEqual(['suspended', 'shown', 'shown']);
+    const updates = peer.received.length;
+    expect([await passDays(60), peer.received.length]).toEqual(['shown', updates]);
   });
 });
 

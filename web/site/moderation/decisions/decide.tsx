@@ -99,7 +99,7 @@ export function DecisionForm({
         {measures.includes('SUSPEND') && (isRemote || site.federates) && (
           <p class="mod-meta">{isRemote ? t('fediverse.suspendRemoteHint') : t('fediverse.suspendLocalHint')}</p>
         )}
-        {measures.includes('SUSPEND') && !isRemote && site.federates && <p class="mod-meta">{t('fediverse.suspendDeletionHint')}</p>}
+        {measures.includes('SUSPEND') && !isRemote && site.federates && <p class="mod-meta">{t('fediverse.suspendDurationHint')}</p>}
         {/* The message stays mounted, so that it survives a change from one action to another. */}
         <div hidden={measures.length === 0}>
           {isRemote ? (

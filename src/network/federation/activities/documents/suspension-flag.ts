@@ -4,7 +4,7 @@ import type { NetworkServices } from '../../../model/context.ts';
 import { live } from '../../../model/sql/live-schema.ts';
 
 // Mastodon deletes an account 30 days after it first sees `suspended: true`, and ignores every later Update. Repeating the flag does not restart
-// that timer. Only a suspension without an end may therefore be announced for so long.
+// that timer. No suspension is therefore announced for so long.
 
 /** An entry of the moderation record that may begin, change or lift a suspension. */
 interface Step {
@@ -12,18 +12,22 @@ interface Step {
   readonly suspends: boolean;
   readonly restores: boolean;
   readonly decisionId: string | null;
-  readonly until: number | null;
 }
 
 /** Whether other servers are told that this suspended user is suspended. */
-export async function isAnnounced({ database, clock }: NetworkServices, userId: UserId): Promise<boolean> {
+export async function isAnnounced(services: NetworkServices, userId: UserId): Promise<boolean> {
+  return services.clock.now() < (await findEndOfAnnouncement(services, userId));
+}
+
+/** In milliseconds since the epoch. */
+export async function findEndOfAnnouncement({ database }: NetworkServices, userId: UserId): Promise<number> {
   const steps = await database.query<Step>({
     name: 'suspension-steps',
-    text: `select at::float8, 'SUSPEND' = any(measures) as suspends, 'RESTORE' = any(measures) as restores, decision_id as "decisionId", until::float8
+    text: `select at::float8, 'SUSPEND' = any(measures) as suspends, 'RESTORE' = any(measures) as restores, decision_id as "decisionId"
       from ${live}.mod_record where user_id = $1 and (kind in ('ENDED', 'APPEAL_GRANTED') or measures && '{SUSPEND,RESTORE}') order by place`,
     values: [userId],
   });
-  return clock.now() < endOfAnnouncement(steps);
+  return endOfAnnouncement(steps);
 }
 
 function endOfAnnouncement(steps: readonly Step[]): number {
@@ -36,5 +40,5 @@ function endOfAnnouncement(steps: readonly Step[]): number {
       current = step;
     } else if (current && (step.restores || step.decisionId === current.decisionId)) [current, liftedAt] = [undefined, step.at];
   }
-  return current?.until ? since + limits.suspensionAnnouncedMsMax : Infinity;
+  return since + limits.suspensionAnnouncedMsMax;
 }
