@@ -6,11 +6,21 @@ import { decider } from '../../src/network/commands.ts';
 import { findReusedNumbers } from '../released/formats/compare.ts';
 import { describeFormats, type Formats } from '../released/formats/describe.ts';
 import { releasedFormats } from '../released/formats/released.ts';
+import { ann } from '../support/given.ts';
 
 // The numbers of a release are closed: see "Stored formats" in docs/contributing/architecture.md.
 
 /** For each field that a released command has gained since the last release, such as `CreatePost.details.color`, a command that uses only it. */
-const newFields: Readonly<Record<string, Command>> = {};
+const newFields: Readonly<Record<string, Command>> = {
+  'RequestChannelRevert.keepsAdmissions': {
+    type: 'RequestChannelRevert',
+    revertId: 'r',
+    managerId: ann,
+    since: 0,
+    ineligible: [],
+    keepsAdmissions: true,
+  },
+};
 
 test('no event, command or table was added or changed under a released number', { timeout: 120_000 }, async () => {
   const fieldFormats = Object.entries(newFields).map(([field, command]) => [field, requiredFormat([{ command }], decider)]);

@@ -79,6 +79,10 @@ export function removals(stage: () => Stage): void {
     await expectAccessible(phone);
     await button(phone, 'Undo this manager’s actions…').first().click();
     await phone.getByLabel('Remove as manager').check();
+    await phone
+      .getByRole('listitem')
+      .filter({ hasText: `Member admitted (1) @${member.handle}` })
+      .waitFor();
     await expectAccessible(phone, 'dialog');
     await confirm(phone, 'Undo actions');
     await phone.getByText('Changes undone: 3').waitFor();

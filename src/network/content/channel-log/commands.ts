@@ -25,7 +25,15 @@ const hashOf = ({ kind, targetId }: Subject): string => hash('sha256', `${kind} 
 const requestChannelRevert = defineCommand('RequestChannelRevert', {
   rateLimit: 'own-counter',
   format: 10,
-  fields: { by: byField, ineligible: ineligibleField, revertId: field.nonEmptyText, managerId: field.userId, since: field.integer },
+  requiredFormat: ({ keepsAdmissions }) => keepsAdmissions && 11,
+  fields: {
+    by: byField,
+    ineligible: ineligibleField,
+    revertId: field.nonEmptyText,
+    managerId: field.userId,
+    since: field.integer,
+    keepsAdmissions: field.flag,
+  },
   fingerprint: ['managerId', 'since'],
   decide(command, state: RevertState & OwnershipState) {
     if (lacksOwnership(command, state)) return reject('not-the-channel-owner');

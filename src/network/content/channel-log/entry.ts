@@ -17,7 +17,7 @@ export interface LogEntry {
   readonly isReverted: boolean;
 }
 
-export function actionOf({ kind, before, after }: LogEntry) {
+export function actionOf({ kind, before, after }: Pick<LogEntry, 'kind' | 'before' | 'after'>) {
   switch (kind) {
     case 'ROLE':
       return roleActionOf(before, after);

@@ -1,3 +1,4 @@
+import { withAddedField } from '../../../events/added-field.ts';
 import { defineEvent, type EventOf } from '../../../events/event-types.ts';
 import { field, type ValuesOf } from '../../../events/fields.ts';
 
@@ -57,10 +58,21 @@ export const channelLogEvents = {
   /** Like `ChannelActionLogged`, for a change that takes back the subject's last `undoes` actions. */
   ChannelActionReverted: defineEvent('ChannelActionReverted', { ...common, fields: { ...subjectFields, undoes: field.integer } }),
   /** `since` is in milliseconds since the epoch. */
-  ChannelRevertRequested: defineEvent('ChannelRevertRequested', {
-    ...common,
-    fields: { revertId: field.nonEmptyText, managerId: field.userId, since: field.integer, by: field.userId.optional() },
-  }),
+  ChannelRevertRequested: withAddedField(
+    channelLogGeneration,
+    defineEvent('ChannelRevertRequested', {
+      ...common,
+      version: 2,
+      generation: 9,
+      fields: {
+        revertId: field.nonEmptyText,
+        managerId: field.userId,
+        since: field.integer,
+        by: field.userId.optional(),
+        keepsAdmissions: field.flag,
+      },
+    }),
+  ),
   ChannelRevertAdvanced: defineEvent('ChannelRevertAdvanced', { ...common, fields: progressFields }),
 };
 

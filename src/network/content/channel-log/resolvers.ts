@@ -4,14 +4,28 @@ import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import type { ChannelMeasure } from '../../model/graphql/schema.generated.ts';
 import { actionOf, postIdOf, type LogEntry } from './entry.ts';
 import type { RevertResult } from './events.ts';
+import type { PlannedChanges, RevertPreview } from './revert/preview.ts';
 import type { Revert } from './revert/queries.ts';
-import { getActor, getLatestRevert, getPost, getRemovedPost, getRevert, getUser, listLog, revertChannelActions } from './service.ts';
+import {
+  getActor,
+  getAffectedUsers,
+  getRevertPreview,
+  getLatestRevert,
+  getPost,
+  getRemovedPost,
+  getRevert,
+  getUser,
+  listLog,
+  revertChannelActions,
+} from './service.ts';
 
 declare module '../../model/graphql/sources.ts' {
   interface Sources {
     ChannelLogEntry: LogEntry;
     ChannelLogConnection: Connection<LogEntry>;
     ChannelRevert: Revert;
+    ChannelRevertPreview: RevertPreview;
+    ChannelRevertChanges: PlannedChanges;
     RevertChannelActionsPayload: Payload & { readonly revert?: Revert | undefined };
   }
 }
@@ -25,6 +39,10 @@ export const resolvers = {
   Channel: {
     log: (channel, args, context) => listLog(context, channel, args),
     latestRevert: (channel, _, context) => getLatestRevert(context, channel),
+    revertPreview: (channel, args, context) => getRevertPreview(context, channel, args),
+  },
+  ChannelRevertChanges: {
+    users: (changes, _, context) => getAffectedUsers(context, changes),
   },
   ChannelLogEntry: {
     id: ({ place }) => place,

@@ -15,6 +15,8 @@ import { loadRemovedPost } from '../removals/service/read.ts';
 import { postIdOf, userIdOf, type LogEntry } from './entry.ts';
 import { readLog } from './queries.ts';
 import { findRevert, type Revert } from './revert/queries.ts';
+import { previewRevert, type PlannedChanges, type RevertPreview } from './revert/preview.ts';
+import type { UserRow } from '../../model/rows/user-row.ts';
 import { advanceRevert } from './revert/run.ts';
 
 async function mayReadLog(context: Context, channel: ChannelRow): Promise<boolean> {
@@ -65,10 +67,21 @@ export async function getLatestRevert(context: Context, channel: ChannelRow): Pr
   return (await mayReadLog(context, channel)) ? findRevert(context.services.database, channel.id) : undefined;
 }
 
-interface RevertInput extends ChannelInput {
+interface RevertChoice {
   readonly manager: string;
   /** Milliseconds since the epoch. */
   readonly since: number;
+  readonly includeAdmissions?: boolean | null | undefined;
+}
+
+export async function getRevertPreview(context: Context, channel: ChannelRow, choice: RevertChoice): Promise<RevertPreview | undefined> {
+  const managerId = (await mayReadLog(context, channel)) ? await findActor(context, choice.manager) : undefined;
+  const keepsAdmissions = !choice.includeAdmissions;
+  return managerId && previewRevert(context.services, { channelId: channel.id, managerId, since: choice.since, keepsAdmissions });
+}
+
+export async function getAffectedUsers({ loaders }: Context, { userIds }: PlannedChanges): Promise<UserRow[]> {
+  return (await Promise.all(userIds.map(async (id) => loaders.users.load(id)))).filter((user) => user !== null);
 }
 
 /** How long the request itself works on a revert, so that a small one has finished when it returns. */
@@ -77,7 +90,7 @@ const requestWorkMs = 3_000;
 /** @throws UNAUTHENTICATED, RATE_LIMITED */
 export async function revertChannelActions(
   context: Context,
-  { id, manager, since, commandId }: RevertInput,
+  { id, manager, since, includeAdmissions, commandId }: ChannelInput & RevertChoice,
 ): Promise<Result<{ readonly revert: Revert | undefined }>> {
   const { services } = context;
   const { database, clock, random, logger } = services;
@@ -90,7 +103,15 @@ export async function revertChannelActions(
 
   const channelId = view.channel.id;
   const ineligible = await findIneligibleManagers(database, channelId);
-  const command = { type: 'RequestChannelRevert', ...owner, ineligible, revertId: newTimedId(clock, random), managerId, since } as const;
+  const command = {
+    type: 'RequestChannelRevert',
+    ...owner,
+    ineligible,
+    revertId: newTimedId(clock, random),
+    managerId,
+    since,
+    ...(!includeAdmissions && { keepsAdmissions: true as const }),
+  } as const;
   const result = await sendToChannel(context, channelId, command, commandId);
   if (!result.ok) return result;
   await waitForPosition(services, ['network'], result.position);

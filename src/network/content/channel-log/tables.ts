@@ -114,6 +114,7 @@ const reverts = readModelTable({
     manager_id: 'uuid not null',
     // Milliseconds since the epoch.
     since: 'bigint not null',
+    keeps_admissions: 'boolean not null',
     batches: 'int not null',
     // JSON, as is `results`.
     cursor: 'text',
@@ -123,11 +124,12 @@ const reverts = readModelTable({
   key: ['id'],
   indexes: { channel_reverts_by_channel: '(channel_id, place)', channel_reverts_unfinished: '(place) where not finished' },
   addedBy: {
-    ChannelRevertRequested: ({ revertId, managerId, since }, { user }) => ({
+    ChannelRevertRequested: ({ revertId, managerId, since, keepsAdmissions }, { user }) => ({
       id: revertId,
       channel_id: user,
       manager_id: managerId,
       since,
+      keeps_admissions: keepsAdmissions ?? false,
       batches: 0,
       cursor: null,
       results: '[]',

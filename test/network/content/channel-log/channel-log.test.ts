@@ -13,6 +13,7 @@ import { registerAnn } from '../../../support/given.ts';
 const { site, join, decide, openClub } = useClubSite({ serverKeys: serverKey });
 
 const server = { ask: (query: string) => gql(site.system.urls[0], query, {}, serverKey) };
+const admissions = 'includeAdmissions: true';
 const always = new Date(0).toISOString();
 
 type RevertOptions = Partial<{ of: string; since: string; by: Pick<Member, 'ask'>; more: string }>;
@@ -83,7 +84,7 @@ test('the owner sees what a manager did, and takes it all back, which notifies o
   await setRole(ann, 'MEMBER');
   const notifications = async () => (await Promise.all([manager, ben, cy].map(channelNotificationsOf))).flat();
   const known = await notifications();
-  const results = await revert({ more: 'commandId: "once"' });
+  const results = await revert({ more: `${admissions} commandId: "once"` });
   expect(results).toMatchObject({ 'ROLE REVERTED': 3, 'POST REVERTED': 1, 'LOCK REVERTED': 1, 'PICTURE REVERTED': 1 });
   expect([await read(ben, state), await page(cy), await roleOf(outsider)]).toEqual([before, ['Agenda', 'Rules'], 'NONE']);
   expect(known).toEqual(expect.arrayContaining(await notifications()));
@@ -92,7 +93,7 @@ test('the owner sees what a manager did, and takes it all back, which notifies o
     { action: 'ACTIONS_REVERTED', revert: { skipped: 0 } },
     { action: 'MANAGER_DEMOTED', revert: null },
   ]);
-  expect([await revert({ more: 'commandId: "once"' }), await revert()]).toEqual([results, {}]);
+  expect([await revert({ more: `${admissions} commandId: "once"` }), await revert()]).toEqual([results, {}]);
 });
 
 test('a member who did not choose the channel stays hidden from visitors after a readmission', async () => {
@@ -106,11 +107,52 @@ test('a member who did not choose the channel stays hidden from visitors after a
   expect(await listedFor({ ask: (query) => gql(site.system.urls[0], query) })).toEqual(all.filter((handle) => handle !== 'guest'));
 });
 
+test('a revert leaves those whom the manager let in, unless the owner chooses them, and its preview names everyone affected', async () => {
+  const { id, manager, ann, ben, setRole, act, read, roleOf, post, revert } = await openManagedClub();
+  const [approved, linked, promoted, banned, accomplice] = await Promise.all([join(), join(), join(), join(), join()]);
+  await setRole(accomplice, 'BANNED');
+  await setRole(accomplice, 'NONE', ann);
+  for (const user of [approved, promoted, banned, accomplice]) {
+    await act(user, 'joinChannel');
+    await setRole(user, user === promoted ? 'MANAGER' : 'MEMBER', ann);
+  }
+  await linked.act('joinChannelByLink', `code: "${(await createLink(ann, id)).code}"`);
+  await setRole(banned, 'BANNED', ann);
+  await actOn(await post(ben, 'Minutes'), ann, 'removePost');
+  async function preview(by: Member, more = '') {
+    const { it } = await read(
+      by,
+      `it: revertPreview(manager: "${ann.handle}" since: "${always}" ${more}) { changes { action count users { handle } } }`,
+    );
+    type Changes = { action: string; count: number; users: { handle: string }[] };
+    return (
+      it &&
+      Object.fromEntries(
+        it.changes.map(({ action, count, users }: Changes) => [`${action} ${count}`, new Set(users.map(({ handle }) => handle))]),
+      )
+    );
+  }
+  const named = (...users: Member[]) => new Set(users.map(({ handle }) => handle));
+  expect(await preview(ben)).toBeNull();
+  expect(await preview(manager)).toEqual({
+    'MEMBER_BANNED 1': named(accomplice),
+    'MEMBER_ADMITTED 1': named(banned),
+    'MANAGER_DEMOTED 1': named(promoted),
+    'POST_RESTORED 1': named(ben),
+  });
+  expect(await preview(manager, admissions)).toMatchObject({ 'MEMBER_REMOVED 3': named(approved, linked, promoted) });
+
+  expect(await revert()).toEqual({ 'ROLE REVERTED': 3, 'POST REVERTED': 1 });
+  expect(await Promise.all([approved, linked, promoted, banned, accomplice].map(roleOf))).toEqual([...Array(4).fill('MEMBER'), 'BANNED']);
+  await revert({ more: admissions });
+  expect(await Promise.all([approved, linked].map(roleOf))).toEqual(['NONE', 'NONE']);
+});
+
 test('an intruder cannot stay by stepping down', async () => {
   const { ann, outsider, setRole, act, roleOf, revert } = await openManagedClub();
   await act(outsider, 'joinChannel');
   expect([await setRole(outsider, 'MANAGER', ann), await setRole(outsider, 'MEMBER', outsider)]).toEqual(['ok', 'ok']);
-  expect([await revert(), await roleOf(outsider)]).toEqual([{ 'ROLE REVERTED': 1 }, 'NONE']);
+  expect([await revert({ more: admissions }), await roleOf(outsider)]).toEqual([{ 'ROLE REVERTED': 1 }, 'NONE']);
 });
 
 test('a revert finishes what the owner began by demoting an intruder and lifting a ban', async () => {
@@ -119,7 +161,11 @@ test('a revert finishes what the owner began by demoting an intruder and lifting
   await setRole(outsider, 'MANAGER', ann);
   await setRole(ben, 'BANNED', ann);
   expect([await setRole(outsider, 'MEMBER'), await setRole(ben, 'NONE')]).toEqual(['ok', 'ok']);
-  expect([await revert(), await roleOf(outsider), await roleOf(ben)]).toEqual([{ 'ROLE REVERTED': 2 }, 'NONE', 'MEMBER']);
+  expect([await revert({ more: admissions }), await roleOf(outsider), await roleOf(ben)]).toEqual([
+    { 'ROLE REVERTED': 2 },
+    'NONE',
+    'MEMBER',
+  ]);
 });
 
 test('the log marks the actions that were taken back, which shows who has to be invited again', async () => {
@@ -131,7 +177,7 @@ test('the log marks the actions that were taken back, which shows who has to be 
   for (const name of ['Late', 'Later']) await act(ann, 'updateChannel', `name: "${name}"`);
   await setRole(ben, 'NONE', ann);
   await setRole(ben, 'BANNED');
-  await revert({ since });
+  await revert({ since, more: admissions });
   await act(ann, 'updateChannel', 'name: "Afterward"');
   expect((await log(manager, 'first: 8', 'action isReverted')).map(Object.values).toReversed()).toEqual([
     ['NAME_CHANGED', false],
@@ -179,8 +225,8 @@ test('a revert admits nobody who had left or was no member, and shuts out those 
   await act(applicant, 'joinChannel');
   await setRole(ben, 'BANNED', manager);
   for (const user of [applicant, ben, ann]) await setRole(user, 'NONE', ann);
-  expect(await revert()).toEqual({ 'ROLE REVERTED': 4, 'ROLE UNAVAILABLE': 1 });
-  await revert();
+  expect(await revert({ more: admissions })).toEqual({ 'ROLE REVERTED': 4, 'ROLE UNAVAILABLE': 1 });
+  await revert({ more: admissions });
   expect(await Promise.all([ben, leaver, outsider, applicant, guest, ann].map(roleOf))).toEqual(['BANNED', ...Array(5).fill('NONE')]);
 });
 

@@ -10,7 +10,7 @@ import { RemovalActions } from '../removals/actions.tsx';
 import { RemovalReason, RemovedContent } from '../removals/card.tsx';
 import type { LogEntry } from './operations.generated.ts';
 
-const headlines = {
+export const headlines = {
   POST_REMOVED: 'removals.done',
   POST_RESTORED: 'removals.restored',
   POST_PINNED: 'channelLog.pinned',

@@ -13,6 +13,7 @@ export type ChannelMeasure = 'APPOINT_MANAGER' | 'CLEAR_PROFILE' | 'DELETE' | 'R
 export type RevertChannelActionsInput = {
   readonly commandId?: string | null;
   readonly id: string;
+  readonly includeAdmissions?: boolean | null;
   readonly manager: string;
   readonly since: string;
 };
@@ -62,6 +63,27 @@ export type LatestRevertQuery = { readonly channel: { readonly latestRevert: Rev
 export const latestRevertQuery = (
   "query($id:ID!){channel(id:$id){latestRevert{...Revert}}}" + revertFragment
 ) as Operation<LatestRevertQuery, { readonly id: string }>;
+
+export type RevertPreviewQuery = {
+  readonly channel: {
+    readonly revertPreview: {
+      readonly isComplete: boolean;
+      readonly changes: ReadonlyArray<{
+        readonly action: ChannelLogAction;
+        readonly count: number;
+        readonly users: ReadonlyArray<{ readonly handle: string }>;
+      }>;
+    } | null;
+  } | null;
+};
+export const revertPreviewQuery = (
+  "query($id:ID!$manager:ID!$since:DateTime!$includeAdmissions:Boolean!){channel(id:$id){revertPreview(manager:$manager since:$since includeAdmissions:$includeAdmissions){isComplete changes{action count users{handle}}}}}"
+) as Operation<RevertPreviewQuery, {
+  readonly id: string;
+  readonly manager: string;
+  readonly since: string;
+  readonly includeAdmissions: boolean;
+}>;
 
 export type RevertChannelActionsMutation = {
   readonly result: { readonly position: string | null; readonly userErrors: ReadonlyArray<UserError> };

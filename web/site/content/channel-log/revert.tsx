@@ -9,6 +9,7 @@ import { mutate } from '../../model/mutate.ts';
 import { channelManagersQuery, setChannelRoleMutation } from '../channels/operations.generated.ts';
 import type { ChannelProps } from '../channels/state.ts';
 import { latestRevertQuery, revertChannelActionsMutation, type LogEntry, type Revert } from './operations.generated.ts';
+import { RevertPreview } from './preview.tsx';
 
 const relativeTime = new Intl.RelativeTimeFormat(locale);
 const periodsInHours = [1, 24, 7 * 24, 30 * 24];
@@ -28,12 +29,16 @@ export function RevertDialog({
   onStarted,
   onClose,
 }: RevertDialogProps) {
-  const periods = periodsInHours.filter((hours) => hoursAgo(hours) < new Date(createdAt));
-  const revert = async ({ hours, demote }: FormValues) => {
+  const [periods] = useState(() =>
+    periodsInHours.map((hours) => ({ hours, start: hoursAgo(hours).toISOString() })).filter(({ start }) => start < createdAt),
+  );
+  const [since, setSince] = useState(periods[0]?.start ?? createdAt);
+  const [includeAdmissions, setIncludeAdmissions] = useState(false);
+  const choice = { id, manager: actorId!, since, includeAdmissions };
+  const revert = async ({ demote }: FormValues) => {
     // The demotion comes first, so that the manager cannot go on in the meantime.
     if (demote) await change(setChannelRoleMutation, { id, user: actorId!, role: 'MEMBER' });
-    const since = hours ? hoursAgo(Number(hours)).toISOString() : createdAt;
-    const { position } = await mutate(revertChannelActionsMutation, { id, manager: actorId!, since });
+    const { position } = await mutate(revertChannelActionsMutation, choice);
     onClose();
     await onStarted(position ?? undefined);
   };
@@ -43,22 +48,23 @@ export function RevertDialog({
         {({ channel }) => (
           <Form submit={t('channelLog.revert')} isGuarded={false} onSubmit={revert}>
             <p>{t('channelLog.revertHint')}</p>
-            {access !== 'OPEN' && (
-              <p>
-                <b>{t('channelLog.revertAdmissions')}</b>
-              </p>
-            )}
             <label class="field">
               <span>{t('channelLog.since')}</span>
-              <select class="input" name="hours">
-                {periods.map((hours) => (
-                  <option key={hours} value={hours}>
+              <select class="input" name="since" value={since} onChange={(event) => setSince(event.currentTarget.value)}>
+                {periods.map(({ hours, start }) => (
+                  <option key={hours} value={start}>
                     {hours > 24 ? relativeTime.format(-hours / 24, 'day') : relativeTime.format(-hours, 'hour')}
                   </option>
                 ))}
-                <option value="">{t('channelLog.sinceEntry', { time: fullTime(createdAt) })}</option>
+                <option value={createdAt}>{t('channelLog.sinceEntry', { time: fullTime(createdAt) })}</option>
               </select>
             </label>
+            {access !== 'OPEN' && (
+              <label class="check">
+                <input type="checkbox" name="admissions" onChange={(event) => setIncludeAdmissions(event.currentTarget.checked)} />
+                {t('channelLog.includeAdmissions')}
+              </label>
+            )}
             {channel?.members.edges.some(({ node }) => node.id === actorId) && (
               <>
                 <label class="check">
@@ -68,6 +74,7 @@ export function RevertDialog({
                 {access !== 'OPEN' && <p class="removal-note">{t('channelLog.linksRemain')}</p>}
               </>
             )}
+            <RevertPreview {...choice} />
           </Form>
         )}
       </Query>

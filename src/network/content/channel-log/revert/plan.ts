@@ -16,6 +16,8 @@ export interface Request {
   readonly managerId: UserId;
   /** Milliseconds since the epoch. */
   readonly since: number;
+  /** Those whom the manager let in or invited stay. */
+  readonly keepsAdmissions: boolean;
   readonly place: string;
 }
 
@@ -36,7 +38,11 @@ export type Outcome = RevertResult['outcome'] | 'UNCHANGED';
  * Returns what remains to be done about a subject, or else its outcome. A revert takes back only the manager's actions at the end of the
  * history. Actions that were taken back before do not count, so two managers who changed the same subject can be reverted in turn.
  */
-export function planStep(targetId: string, history: readonly Action[], { managerId, since, place }: Request): Step | Outcome {
+export function planStep(
+  targetId: string,
+  history: readonly Action[],
+  { managerId, since, place, keepsAdmissions }: Request,
+): Step | Outcome {
   const isLater = (action: Action) => Number(action.place) > Number(place);
   const isCovered = ({ actorId, at }: Action) => actorId === managerId && at! >= since;
   const standing: Action[] = [];
@@ -46,12 +52,32 @@ export function planStep(targetId: string, history: readonly Action[], { manager
   }
   const later = history.filter(isLater);
   if (later.some(({ undoes }) => undoes !== null)) return 'REVERTED';
+  if (keepsAdmissions) dropAdmission(standing, isCovered);
   if (!standing.some(isCovered)) return 'UNCHANGED';
   const start = findStart(standing, isCovered);
   const [first, last] = [standing[start], later.at(-1) ?? standing.at(-1)!];
   const isBack = ({ before }: Action) => before !== null && before === last.after;
   if (first === undefined || later.length > 0) return isBack(standing.find(isCovered)!) ? 'UNCHANGED' : 'SUPERSEDED';
   return isBack(first) ? 'UNCHANGED' : { targetId, first, last, previous: standing[start - 1], undoes: standing.length - start };
+}
+
+export const isOutside = (role: string | null): role is 'NONE' | 'REQUESTED' | 'INVITED' =>
+  role === 'NONE' || role === 'REQUESTED' || role === 'INVITED';
+
+const isAdmission = ({ before, after }: Action): boolean =>
+  isOutside(before) && (after === 'INVITED' || after === 'MEMBER' || after === 'MANAGER');
+
+/**
+ * Removes the history up to the manager's last admission of an outsider. If that also made a manager, the promotion remains. Someone whose ban
+ * the manager had lifted was no outsider.
+ */
+function dropAdmission(standing: Action[], isCovered: (action: Action) => boolean): void {
+  const at = standing.findLastIndex((action) => isCovered(action) && isAdmission(action));
+  if (at < 0) return;
+  const untilThen = standing.slice(0, at + 1);
+  if (!isOutside(untilThen[findStart(untilThen, isCovered)]!.before)) return;
+  const admission = standing[at]!;
+  standing.splice(0, at + 1, ...(admission.after === 'MANAGER' ? [{ ...admission, before: 'MEMBER' }] : []));
 }
 
 const isDemotionOrUnban = ({ before, after }: Action): boolean =>

@@ -27,7 +27,8 @@ const isPaused = `${isInactive('revert.channel_id')} is true`;
 
 /** Without `place`, it finds the channel's latest revert. */
 export async function findRevert(db: Queryable, channelId: UserId, place?: string): Promise<Revert | undefined> {
-  const text = `select id, place, channel_id as "channelId", manager_id as "managerId", since::float8, batches, cursor::json, results::json,
+  const text = `select id, place, channel_id as "channelId", manager_id as "managerId", since::float8,
+      keeps_admissions as "keepsAdmissions", batches, cursor::json, results::json,
       finished as "isFinished", ${isPaused} as "isPaused"
     from ${live}.channel_reverts revert where channel_id = $1 and place <= $2 order by place desc limit 1`;
   return (await db.query<Revert>({ name: 'channel-revert', text, values: [channelId, place ?? Number.MAX_SAFE_INTEGER] }))[0];
@@ -50,7 +51,10 @@ export const subjectsPerBatch = 100;
 const lowestId = '00000000-0000-0000-0000-000000000000';
 
 /** The next subjects that the manager has changed. Their own role is left out, so that stepping down or leaving stays in effect. */
-export async function findNextBatch(db: Queryable, { channelId, managerId, since, place, cursor }: Revert): Promise<Batch | undefined> {
+export async function findNextBatch(
+  db: Queryable,
+  { channelId, managerId, since, place, cursor }: RevertKey & Request & Pick<Revert, 'cursor'>,
+): Promise<Batch | undefined> {
   for (const kind of subjectKinds.slice(cursor ? subjectKinds.indexOf(cursor.kind) : 0)) {
     const found = await db.query<{ id: string }>({
       text: `select distinct target_id as id from ${live}.channel_log

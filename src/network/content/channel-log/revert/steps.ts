@@ -10,16 +10,18 @@ import { findIneligibleManagers, findMemberships, isMember, roleSql, type Channe
 import type { NotifyDefault } from '../../notify-defaults/events.ts';
 import type { SubjectKind } from '../events.ts';
 import { findFormerProfile } from './former-profile.ts';
-import type { Outcome, Step } from './plan.ts';
+import { isOutside, type Outcome, type Step } from './plan.ts';
 import type { Revert } from './queries.ts';
 
 /** A step's command and the actor that receives it, or the reason why there is none. */
 export type Prepared = { readonly to: UserId; readonly command: Command } | Outcome;
 
+type Target = Pick<Revert, 'id' | 'channelId'>;
+
 /** Returns one result per step. */
 export async function prepareSteps(
   services: NetworkServices,
-  revert: Revert,
+  revert: Target,
   kind: SubjectKind,
   steps: readonly Step[],
 ): Promise<Prepared[]> {
@@ -40,7 +42,7 @@ export async function prepareSteps(
   }
 }
 
-async function prepareRoles({ database }: NetworkServices, { id: revertId, channelId }: Revert, steps: readonly Step[]) {
+async function prepareRoles({ database }: NetworkServices, { id: revertId, channelId }: Target, steps: readonly Step[]) {
   const ineligible = await findIneligibleManagers(database, channelId);
   const found = await database.query<{ current: ChannelRole; isOpen: boolean }>({
     text: `select ${roleSql('wanted.id')} as current, access = 'OPEN' as "isOpen"
@@ -51,7 +53,7 @@ async function prepareRoles({ database }: NetworkServices, { id: revertId, chann
     const { current, isOpen } = found[index]!;
     const former = first.before as ChannelRole;
     // Only the user can ask to join, and an invitation would notify them.
-    const isOutsider = former === 'NONE' || former === 'REQUESTED' || former === 'INVITED';
+    const isOutsider = isOutside(former);
     if (isOutsider && last.after === 'NONE') return isMember(current) ? 'UNCHANGED' : 'UNAVAILABLE';
     // Whoever has joined an open channel did not need the manager for that.
     const role = isOutsider ? (isOpen && isMember(current) ? 'MEMBER' : 'NONE') : former;
@@ -63,7 +65,7 @@ async function prepareRoles({ database }: NetworkServices, { id: revertId, chann
 }
 
 /** It has only a manager's authority, even for a server key, so that it cannot undo a higher removal that overtakes it. */
-async function preparePost(services: NetworkServices, { channelId }: Revert, { targetId, last, previous }: Step): Promise<Prepared> {
+async function preparePost(services: NetworkServices, { channelId }: Target, { targetId, last, previous }: Step): Promise<Prepared> {
   const to = last.userId!;
   const fields = { postId: targetId as PostId, authority: 'MANAGER', channelId, byOperator: true } as const;
   if (last.after === 'ON')
@@ -73,7 +75,7 @@ async function preparePost(services: NetworkServices, { channelId }: Revert, { t
   return { to, command: { type: 'RemovePost', ...fields, ...(reason && { reason }) } };
 }
 
-async function preparePin({ database }: NetworkServices, { id: revertId, channelId }: Revert, step: Step): Promise<Prepared> {
+async function preparePin({ database }: NetworkServices, { id: revertId, channelId }: Target, step: Step): Promise<Prepared> {
   const [postId, pinned] = [step.targetId as PostId, step.first.before === 'ON'];
   if (pinned && (await findChannelEntry(database, postId))?.isDeleted !== false) return 'UNAVAILABLE';
   const deleted = pinned ? await findDeletedPins(database, channelId) : [];
@@ -82,7 +84,7 @@ async function preparePin({ database }: NetworkServices, { id: revertId, channel
 
 async function prepareUpdate(
   services: NetworkServices,
-  { id: revertId, channelId }: Revert,
+  { id: revertId, channelId }: Target,
   kind: Exclude<SubjectKind, 'ROLE' | 'POST' | 'PIN' | 'LOCK'>,
   { first, previous, undoes }: Step,
 ): Promise<Prepared> {
