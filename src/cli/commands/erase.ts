@@ -28,7 +28,7 @@ export const spec: CommandSpec = {
   environment: [...systemSettings.environment, 'media', 'natsSyncInterval'],
   notes: [
     'The command writes a redacted copy of the log, and switches to it only if the copy gives the same live data. It needs space for a second copy of the log and the read models. If it is interrupted, run it again.',
-    'A removed post is kept for as long as it can be restored. With --grace 0, the command deletes and erases it at once. A scheduled run never does.',
+    'A removed post is kept for as long as it can be restored. To erase one earlier, first run "starling post delete URL".',
     'Content that an open report or a possible appeal needs is always kept, and is listed. Backups are not changed. See docs/running/erasure.md.',
   ],
 };

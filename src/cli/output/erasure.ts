@@ -41,15 +41,13 @@ export function describePreview(preview: ErasurePreview): string[] {
 }
 
 function describeDetails({ graceSeconds, deletedBy, events, holds, removedPosts }: ErasureSummary): string[] {
-  // A server of an earlier release does not report them.
-  const { deleted, kept } = removedPosts ?? { deleted: 0, kept: 0 };
+  const { kept } = removedPosts;
   const counts = Object.entries(events).toSorted(([, a], [, b]) => b - a);
   return [
     ...(graceSeconds > 0
       ? [`Content that was deleted after ${minuteOf(deletedBy)} is in its grace period. To include it, use --grace 0.`]
       : []),
-    ...(deleted > 0 ? [`This includes ${counted(deleted, 'removed post')}, which nobody can restore afterward.`] : []),
-    ...(kept > 0 ? [`${counted(kept, 'removed post')} can still be restored. To include removed posts, use --grace 0.`] : []),
+    ...(kept > 0 ? [`${counted(kept, 'removed post')} can still be restored. To erase one, first run "starling post delete URL".`] : []),
     ...(counts.length > 0
       ? section(
           'Events',

@@ -151,7 +151,11 @@ export const contentLimits = {
   reportsPerDecisionMax: 1_000,
   /** Days within which a moderation decision can be appealed. A limit or suspension can also be appealed for as long as it applies. */
   appealDays: 30,
-  /** How long a post that someone else removed can be restored. It is then deleted permanently. */
+  /** Items that the preview of a revert examines. */
+  revertPreviewItemsMax: 1_000,
+  /** Users whom the preview of a revert names for each kind of change. */
+  revertPreviewUsersMax: 50,
+  /** How long a post that someone else removed can be restored. It is then deleted permanently, unless it can still be appealed. */
   removalUndoMs: 30 * 24 * 60 * 60 * 1000,
   /** Hours for which a deleted post or direct message can still be reported. */
   reportDeletedHours: 24,

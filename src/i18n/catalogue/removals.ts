@@ -65,6 +65,14 @@ export const removalsTexts = {
     ja: '投稿を復元しました',
     ar: 'استُعيد المنشور',
   },
+  'removals.keptForAppeal': {
+    en: 'It is kept for as long as an appeal is open or possible.',
+    de: 'Er wird aufbewahrt, solange ein Einspruch offen oder möglich ist.',
+    es: 'Se conserva mientras haya una apelación abierta o posible.',
+    fr: 'Elle est conservée tant qu’un recours est en cours ou possible.',
+    ja: '異議申し立てが審査中または可能な間は保管されます。',
+    ar: 'يُحتفظ به ما دام الاستئناف قائمًا أو ممكنًا.',
+  },
   'removals.keptUntil': {
     en: 'It can be restored until {time}.',
     de: 'Er kann bis {time} wiederhergestellt werden.',

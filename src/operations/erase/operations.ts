@@ -13,11 +13,11 @@ const periodArg = (min: number) => optional(integerArg(min, min, limits.erasureP
 const graceOf = async ({ log }: Node, graceMs: number | undefined): Promise<number> => graceMs ?? (await readSchedule(log)).graceMs;
 
 export const eraseOperation = defineOperation('erase', { graceMs: periodArg(0) }, async (node, { graceMs }, operation) =>
-  erase(node, { graceMs: await graceOf(node, graceMs), isUrgent: graceMs === 0, operation }),
+  erase(node, { graceMs: await graceOf(node, graceMs), operation }),
 );
 
 export const previewErasureOperation = defineOperation('preview-erasure', { graceMs: periodArg(0) }, async (node, { graceMs }, operation) =>
-  previewErasure(node, await graceOf(node, graceMs), operation, graceMs === 0),
+  previewErasure(node, await graceOf(node, graceMs), operation),
 );
 
 /** Without `intervalMs`, turns the schedule off. */

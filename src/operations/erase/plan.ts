@@ -11,8 +11,6 @@ export interface ErasureScope {
   readonly deletedBy: number;
   /** The time at which appeal deadlines are evaluated. */
   readonly now: number;
-  /** For a dry run: the removed posts that a real run would delete first. */
-  readonly assumedPurged?: readonly { readonly postId: PostId; readonly userId: UserId }[];
 }
 
 export type { Hold };

@@ -7,7 +7,6 @@ import { redactLog } from './redact-log.ts';
 import { chooseScope, planFor } from './scope.ts';
 import { summarize, type ErasureSummary } from './summary.ts';
 import { readErasureState } from '../../network/instance/erasure/state.ts';
-import { findPurgeable } from './removed-posts.ts';
 
 export interface ErasurePreview extends ErasureSummary {
   /** Why a real run could not start now, or null. */
@@ -17,14 +16,13 @@ export interface ErasurePreview extends ErasureSummary {
 }
 
 /** A dry run. It changes nothing, and takes no lock. */
-export async function previewErasure(node: Node, graceMs: number, operation: OperationContext, isUrgent = false): Promise<ErasurePreview> {
-  const purged = isUrgent ? await findPurgeable(node, operation) : [];
-  const scope = { ...(await chooseScope(node, graceMs)), assumedPurged: purged };
+export async function previewErasure(node: Node, graceMs: number, operation: OperationContext): Promise<ErasurePreview> {
+  const scope = await chooseScope(node, graceMs);
   await waitUntilReadable(node, operation);
   const plan = await planFor(node, scope, operation);
   const events = await redactLog({ node, plan, scope, operation }, 'counting');
   return {
-    ...(await summarize(node, plan, scope, events, purged.length)),
+    ...(await summarize(node, plan, scope, events)),
     obstacle: await findObstacle(node),
     hasUnfinishedRun: (await readErasureState(node.log)).unfinished !== undefined,
   };

@@ -17,7 +17,6 @@ import { chooseScope, planFor } from './scope.ts';
 import { summarize, type ErasureSummary } from './summary.ts';
 import type { ErasureScope } from './plan.ts';
 import { buildSnapshots } from '../snapshots/build.ts';
-import { purgeRemovedPosts } from './removed-posts.ts';
 import { eraseOldVersions } from './cleanup/old-versions.ts';
 
 // An erasure replaces every file that can hold deleted content, while the system keeps serving:
@@ -39,8 +38,6 @@ export interface ErasureReport extends ErasureSummary {
 
 export interface ErasureOptions {
   readonly graceMs: number;
-  /** Also erases the removed posts that could still be restored. */
-  readonly isUrgent?: boolean;
   readonly operation: OperationContext;
   /** Decides what to erase. The run does not trust the result. */
   readonly createPlan?: typeof planFor;
@@ -56,9 +53,8 @@ export async function erase(node: Node, options: ErasureOptions): Promise<Erasur
   return withReplayLock(withoutTimeouts(requireReadSide(node).database), (assertLockHeld) =>
     withoutBackups(node, options.operation, async () => {
       if (!node.embeddedLog) await waitForBackups({ ...node, ...requireReadSide(node) }, options.operation);
-      const purged = options.isUrgent ? await purgeRemovedPosts(node, options.operation) : 0;
       const scope = await chooseScope(node, options.graceMs);
-      return recordAttempt(node, scope.deletedBy, options.operation, () => runSteps(node, scope, { ...options, purged }, assertLockHeld));
+      return recordAttempt(node, scope.deletedBy, options.operation, () => runSteps(node, scope, options, assertLockHeld));
     }),
   );
 }
@@ -66,7 +62,7 @@ export async function erase(node: Node, options: ErasureOptions): Promise<Erasur
 async function runSteps(
   node: Node,
   scope: ErasureScope,
-  options: ErasureOptions & { readonly purged: number },
+  options: ErasureOptions,
   assertLockHeld: () => Promise<void>,
 ): Promise<ErasureReport> {
   const { operation, createPlan = planFor } = options;
@@ -92,7 +88,7 @@ async function runSteps(
   const remains = [...leftovers.remains, ...(await scrubDatabase(node, operation)).remains];
   // This comes last, so that a missing permission keeps nothing else from being erased.
   await eraseOldVersions(node, operation);
-  const summary = await summarize(node, plan, scope, events, options.purged);
+  const summary = await summarize(node, plan, scope, events);
   await recordCompletion(node, scope, summary.holds.length);
   const seconds = (node.clock.monotonicMs() - startedMs) / 1000;
   node.logger.info({ cutoff: scope.cutoff, events, images, holds: plan.holds(), remains, pausedMs, seconds }, 'erasure completed');

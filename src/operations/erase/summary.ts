@@ -12,8 +12,8 @@ export interface ErasureSummary {
   readonly deletedBy: string;
   readonly events: EventCounts;
   readonly holds: readonly NamedHold[];
-  /** How many removed posts it deletes permanently, and how many without a hold it keeps restorable. */
-  readonly removedPosts?: { readonly deleted: number; readonly kept: number };
+  /** `kept` counts the removed posts without a hold, which stay restorable. */
+  readonly removedPosts: { readonly deleted: 0; readonly kept: number };
 }
 
 export interface NamedHold extends Omit<Hold, 'until'> {
@@ -24,9 +24,8 @@ export interface NamedHold extends Omit<Hold, 'until'> {
 export async function summarize(
   node: Node,
   plan: ErasurePlan,
-  { deletedBy, now, assumedPurged = [] }: ErasureScope,
+  { deletedBy, now }: ErasureScope,
   events: EventCounts,
-  purged: number,
 ): Promise<ErasureSummary> {
   const removed = await findRemovedPosts(node, now);
   const planned = plan.holds();
@@ -41,7 +40,7 @@ export async function summarize(
     graceSeconds: (now - deletedBy) / 1000,
     deletedBy: new Date(deletedBy).toISOString(),
     events,
-    removedPosts: { deleted: purged, kept: removed.filter(({ hold }) => !hold).length - assumedPurged.length },
+    removedPosts: { deleted: 0, kept: removed.filter(({ hold }) => !hold).length },
     holds: holds.map((hold) => nameHold(hold, handles.get(hold.userId) ?? null)),
   };
 }

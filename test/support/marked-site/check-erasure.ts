@@ -73,8 +73,6 @@ async function underLoad<T>({ url }: Site, keeper: Client, work: () => Promise<T
   }
   const [result] = await Promise.all([work().finally(() => finished.abort()), generateLoad()]);
 
-  // An urgent erasure first deletes the removed posts.
-  const posted = () => feed.entries.filter(({ type }) => !type.endsWith('.purged'));
   for (const subscription of [timeline, feed]) {
     await eventually(
       () => subscription.failure ?? JSON.stringify(subscription.entries).includes(ids.at(-1)!),
@@ -84,7 +82,7 @@ async function underLoad<T>({ url }: Site, keeper: Client, work: () => Promise<T
     expect(subscription.failure).toBeUndefined();
   }
   expect(timeline.entries.map(({ node }) => node.id)).toEqual(ids);
-  expect(posted()).toMatchObject(ids.map((postId) => ({ data: { postId } })));
+  expect(feed.entries).toMatchObject(ids.map((postId) => ({ data: { postId } })));
   return result;
 }
 

@@ -105,6 +105,7 @@ export const writers: Readonly<Record<string, Writer>> = {
     await send('pinChannelPost', post);
     async function remove(): Promise<void> {
       await server.mutate(`removeChannelPost(input: { id: "${post.id}" }, reason: "${mark('reason for a removal')}")`);
+      await server.mutate(`deleteRemovedPost(input: { id: "${post.id}" })`);
       await server.send('deleteChannel', { id });
     }
     if (handle === 'leaver') await remove();

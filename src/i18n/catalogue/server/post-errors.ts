@@ -97,6 +97,14 @@ export const postErrorTexts = {
     ja: 'この投稿は取り下げられていません。誰かが復元した可能性があります。',
     ar: 'هذا المنشور غير مُزال. ربما استعاده أحد.',
   },
+  'error.cannotRestoreOwnPost': {
+    en: 'You cannot restore your own post. Ask another manager. The owner can also undo a manager’s actions in the channel log.',
+    de: 'Du kannst deinen eigenen Beitrag nicht wiederherstellen. Bitte jemand anderen aus der Leitung darum. Wem der Kanal gehört, kann Aktionen der Leitung auch im Kanalprotokoll rückgängig machen.',
+    es: 'No puedes restaurar tu propia publicación. Pídeselo a otro gestor. El propietario también puede deshacer las acciones de un gestor en el registro del canal.',
+    fr: 'Tu ne peux pas restaurer ta propre publication. Demande à un autre gestionnaire. Le propriétaire peut aussi annuler les actions d’un gestionnaire dans le journal du canal.',
+    ja: '自分の投稿は復元できません。他のマネージャーに依頼してください。オーナーはチャンネルのログでマネージャーの操作を取り消すこともできます。',
+    ar: 'لا يمكنك استعادة منشورك. اطلب ذلك من مدير آخر. يمكن للمالك أيضًا التراجع عن إجراءات مدير من سجل القناة.',
+  },
   'error.removedByStaff': {
     en: 'The people who run this site removed this post, so only they can restore it.',
     de: 'Das Team dieser Website hat den Beitrag entfernt. Nur das Team kann ihn wiederherstellen.',

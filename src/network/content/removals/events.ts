@@ -14,7 +14,6 @@ import { type UserId, userStreamOf } from '../../../events/ids.ts';
 //
 // A removal is recorded as a deletion, so code that knows nothing about removals does not show the post.
 
-/** Beside older nodes, a removal is final. */
 export const removalsGeneration = 8;
 
 export const removalFields = {

@@ -7,7 +7,7 @@ import { toIsoTime } from '../../../platform/iso-time.ts';
 
 /** No importer reads this file, because it would publish the posts again. */
 export async function* files(source: ExportSource): AsyncGenerator<ExportedFile> {
-  const own = `${selectRemovals} where removal.author_id = $1`;
+  const own = `${selectRemovals('null::bigint')} where removal.author_id = $1`;
   if ((await source.database.query({ text: `${own} limit 1`, values: [source.user.id] })).length === 0) return;
   yield toCollectionFile('removed_posts.json', readBatches<Removal>(source, own), (post) => ({
     published: toIsoTime(removedPostTime(post)),

@@ -1,6 +1,6 @@
 import type { Feature } from '../../model/feature.ts';
 import { hiddenPostIds } from './hiding.ts';
-import { postRemovals } from './table.ts';
+import { removalTables } from './table.ts';
 import { removalCommands } from './commands.ts';
 import { removalErrors } from './errors.ts';
 import { removalPublicEvents } from './public-events.ts';
@@ -11,7 +11,7 @@ export const removalsFeature: Feature<'removals'> = {
   publicEvents: removalPublicEvents,
   commands: [removalCommands],
   errors: removalErrors,
-  tables: [hiddenPostIds, postRemovals],
+  tables: [hiddenPostIds, ...removalTables],
   resolvers: () => import('./resolvers.ts'),
   jobs: () => import('./jobs.ts'),
   export: () => import('./export.ts'),

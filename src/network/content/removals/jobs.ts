@@ -6,7 +6,7 @@ import { waitForLogTail } from '../../model/read-your-writes.ts';
 
 export const jobs: Jobs = (services) => [removalExpiry(services)];
 
-/** Deletes the removed posts that can no longer be restored, so that erasure takes them. */
+/** Deletes the removed posts that can no longer be restored or appealed, so that erasure takes them. */
 export function removalExpiry(
   services: Pick<NetworkServices, 'database' | 'commands' | 'clock' | 'logId' | 'logTail' | 'caughtUp'>,
 ): PeriodicJob {
@@ -20,7 +20,7 @@ export function removalExpiry(
     async selectNext() {
       // An outdated row could belong to a post that was restored, and has only just been removed again.
       await waitForLogTail(services);
-      return findNextToPurge(database);
+      return findNextToPurge(database, clock.now());
     },
     expire: ({ id, authorId }) => commands.send(authorId, { type: 'PurgePost', postId: id, byOperator: true }),
   });

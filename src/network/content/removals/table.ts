@@ -3,9 +3,10 @@ import { readModelTable } from '../../model/declarations/table.ts';
 import { wasDeleted } from '../../identity/accounts/inactive-accounts.ts';
 
 const matchPost = ({ postId }: { readonly postId: PostId }) => ({ post_id: postId });
+const removedBy = { PostRemoved: matchPost, PostRestored: matchPost, PostDeleted: matchPost };
 
-/** Who removed each post that can still be restored, and why. The post itself is in `hidden_posts`. */
-export const postRemovals = readModelTable({
+/** Who removed each post whose deletion is not final yet. The post itself is in `hidden_posts`. */
+const postRemovals = readModelTable({
   name: 'post_removals',
   columns: {
     post_id: 'uuid not null',
@@ -14,7 +15,6 @@ export const postRemovals = readModelTable({
     channel_id: 'uuid',
     authority: 'text not null',
     by_id: 'uuid',
-    reason: 'text',
     decision_id: 'text',
     // Milliseconds since the epoch.
     removed_at: 'bigint not null',
@@ -22,22 +22,36 @@ export const postRemovals = readModelTable({
   key: ['post_id'],
   indexes: {
     post_removals_by_author: '(author_id, place)',
-    post_removals_by_channel: '(channel_id, place)',
     post_removals_for_server: `(place) where authority <> 'STAFF'`,
   },
   addedBy: {
-    PostRemoved: ({ postId, channelId = null, authority, by = null, reason, decisionId = null }, { user, time }) => ({
+    PostRemoved: ({ postId, channelId = null, authority, by = null, decisionId = null }, { user, time }) => ({
       post_id: postId,
       author_id: user,
       channel_id: channelId,
       authority,
       by_id: by,
-      reason: reason || null,
       decision_id: decisionId,
       removed_at: time,
     }),
   },
+  removedBy,
+  onAccountDeletion: { deleteBy: ['author_id'] },
+});
+
+/** A reason goes with its channel, whereas the author can still read the post. */
+const removalReasons = readModelTable({
+  name: 'removal_reasons',
+  columns: { post_id: 'uuid not null', place: 'bigint not null', author_id: 'uuid not null', channel_id: 'uuid', reason: 'text not null' },
+  key: ['post_id'],
+  indexes: { removal_reasons_by_author: '(author_id)', removal_reasons_by_channel: '(channel_id)' },
+  addedBy: {
+    PostRemoved: ({ postId, channelId = null, reason }, { user }) =>
+      reason ? { post_id: postId, author_id: user, channel_id: channelId, reason } : [],
+  },
   unless: wasDeleted('new.channel_id'),
-  removedBy: { PostRemoved: matchPost, PostRestored: matchPost, PostDeleted: matchPost },
+  removedBy,
   onAccountDeletion: { deleteBy: ['author_id', 'channel_id'] },
 });
+
+export const removalTables = [postRemovals, removalReasons];

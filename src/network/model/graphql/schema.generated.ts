@@ -648,6 +648,7 @@ export interface RemovePasskeyInput {
 export interface RemovePostInput {
   readonly id: string;
   readonly reason?: string | null;
+  readonly ban?: boolean | null;
   readonly commandId?: string | null;
 }
 
@@ -697,6 +698,7 @@ export interface RevertChannelActionsInput {
   readonly id: string;
   readonly manager: string;
   readonly since: number;
+  readonly includeAdmissions?: boolean | null;
   readonly commandId?: string | null;
 }
 
@@ -1061,6 +1063,7 @@ export interface ObjectTypes {
     readonly posting: ChannelPosting;
     readonly posts: Source<'PostConnection'>;
     readonly requestCount: number;
+    readonly revertPreview?: Source<'ChannelRevertPreview'> | null;
     readonly rolesOf: ReadonlyArray<Source<'ChannelUserRole'>>;
     readonly status: ChannelStatus;
     readonly suspendedBy?: string | null;
@@ -1186,6 +1189,15 @@ export interface ObjectTypes {
     readonly reverted: number;
     readonly since: number;
     readonly skipped: number;
+  };
+  ChannelRevertChanges: {
+    readonly action: ChannelLogAction;
+    readonly count: number;
+    readonly users: ReadonlyArray<Source<'User'>>;
+  };
+  ChannelRevertPreview: {
+    readonly changes: ReadonlyArray<Source<'ChannelRevertChanges'>>;
+    readonly isComplete: boolean;
   };
   ChannelRevertResult: {
     readonly count: number;
@@ -2081,6 +2093,7 @@ export interface ObjectTypes {
   };
   PostRemoval: {
     readonly id: string;
+    readonly isKeptForAppeal: boolean;
     readonly removedAt: number;
     readonly removedBy: RemovalAuthority;
     readonly restorableUntil: number;
@@ -2303,6 +2316,7 @@ export interface ObjectTypes {
     readonly data?: object | string | number | boolean | null;
     readonly id: string;
     readonly isEarlierVersion: boolean;
+    readonly isKeptForAppeal: boolean;
     readonly media: ReadonlyArray<Source<'EvidencePicture'>>;
     readonly pollOptions: ReadonlyArray<string>;
     readonly reason?: string | null;
@@ -2736,6 +2750,11 @@ export interface FieldArguments {
     readonly after?: string | null;
     readonly last?: number | null;
     readonly before?: string | null;
+  };
+  'Channel.revertPreview': {
+    readonly manager: string;
+    readonly since: number;
+    readonly includeAdmissions?: boolean | null;
   };
   'Channel.rolesOf': {
     readonly users: ReadonlyArray<string>;

@@ -33,8 +33,6 @@ export async function planErasure(
     operation.report({ phase: 'finding deleted content', done: batch.at(-1)!.commit, total: scope.cutoff, unit: 'commits' });
     await pauseIfDue?.();
   }
-  for (const { postId, userId } of scope.assumedPurged ?? [])
-    endings.add({ commit: scope.cutoff + 1, stream: userStreamOf(userId), time: scope.now, events: [{ type: 'PostPurged', postId }] });
   return createPlan(scope, endings, await tracker.finish(log, operation.signal));
 }
 

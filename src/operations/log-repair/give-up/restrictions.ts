@@ -118,7 +118,8 @@ export const restrictions: readonly Restriction[] = [
   added(
     'PostRemoved',
     'post_removals',
-    'author_id as owner, post_id as "postId", authority, channel_id as "channelId", by_id as "by", reason',
+    `author_id as owner, post_id as "postId", authority, channel_id as "channelId", by_id as "by",
+      (select reason from live.removal_reasons where removal_reasons.post_id = post_removals.post_id) as reason`,
     '(post_id in (select id from rebuilt.hidden_posts) or post_id in (select id from rebuilt.posts))',
   ),
   {

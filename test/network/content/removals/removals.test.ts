@@ -12,6 +12,7 @@ import { readReports } from '../../../../src/network/moderation/reports/queries.
 import { runOnce } from '../../../support/run-job.ts';
 import { sweep } from '../../../../src/network/instance/media/sweeper.ts';
 import { userClient } from '../../../support/user-client.ts';
+import { daysAgo } from '../../../support/redacted-copy.ts';
 import { newPostId } from '../../../../src/network/model/values/post-id.ts';
 
 const { site, join, decide, caseOf, openClub } = useClubSite({ serverKeys: serverKey, rates: 'off' });
@@ -289,30 +290,61 @@ test.for(['in a channel', 'on a profile'])('a restoration %s resets home timelin
   for (const changes of [outside, listen(outsider)]) await expect.poll(changes).toEqual(['PostAdded']);
 });
 
-test('an ordinary erasure keeps a removed post whole, and an urgent one takes all that no appeal needs', async () => {
+test('even an urgent erasure keeps a removed post whole, unless an operator has named it', async () => {
   const author = await join();
   const kept = await author.post('markerkept', { media: [{ id: (await author.upload()).id }] });
   const [urgent, appealed] = [await author.post('markerurgent'), await author.post('markerappealed')];
   for (const post of [kept, urgent]) await on(server, 'removePost', post);
   await decide(site.mod, author, 'DELETE', `postId: "${appealed.id}"`);
 
-  await operate('erase', { graceMs: 1 });
+  await operate('erase', { graceMs: 0 });
   for (let round = 0; round < 2; round += 1) {
     await site.system.node.readSide!.database.query({ text: `update starling.uploads set lease_ends = now() - interval '1 day'` });
     await sweep({ ...site.system.node, ...site.system.node.readSide!, images: site.system.services.images });
   }
   expect([await on(server, 'restorePost', kept), (await download(kept.media[0]!.url)).status]).toEqual(['ok', 200]);
 
+  await on(site.root, 'deleteRemovedPost', urgent);
   const { events, removedPosts } = (await operate('preview-erasure', { graceMs: 0 })) as ErasureSummary;
-  expect(textsOf((await author.ask('{ removedPosts { edges { node { text } } } }')).removedPosts)).toEqual([
-    'markerappealed',
-    'markerurgent',
-  ]);
+  expect(textsOf((await author.ask('{ removedPosts { edges { node { text } } } }')).removedPosts)).toEqual(['markerappealed']);
   const hold = expect.objectContaining({ kind: 'appeal-period', postId: appealed.id });
   expect(await operate('erase', { graceMs: 0 })).toMatchObject({ events, removedPosts, holds: expect.arrayContaining([hold]) });
   expect([await isInLog('markerurgent'), await on(server, 'restorePost', urgent)]).toEqual([false, 'post-not-restorable']);
   await appeal(author, true);
   expect(await postAs(author, appealed)).toEqual({ text: 'markerappealed' });
+});
+
+test('a manager cannot overrule the removal of their own post', async () => {
+  const { manager, ann, post, setRole } = await openClub('OPEN');
+  await setRole(ann, 'MANAGER');
+  const own = await post(ann, 'Mine');
+  await on(manager, 'removePost', own);
+  expect([await removedAs(ann, own, 'viewerCanRestore'), await on(ann, 'restorePost', own)]).toEqual([
+    { viewerCanRestore: false },
+    'cannot-restore-own-post',
+  ]);
+  expect(await on(manager, 'restorePost', own)).toBe('ok');
+});
+
+test('an author still reads a removed post after its channel is deleted and erased', async () => {
+  const { manager, ann, post, act } = await openClub('APPROVAL');
+  const removed = await post(ann, 'Still mine');
+  await on(manager, 'removePost', removed, 'reason: "markerreason"');
+  await act(manager, 'deleteChannel');
+  await runOnce(removalExpiry(site.system.services));
+  await operate('erase', { graceMs: 0 });
+  expect(textsOf((await ann.ask('{ removedPosts { edges { node { text } } } }')).removedPosts)).toEqual(['Still mine']);
+  expect([await removedAs(server, removed), await removedAs(manager, removed), await isInLog('markerreason')]).toEqual([null, null, false]);
+});
+
+test('a removal with a ban does both or neither', async () => {
+  const { manager, ann, ben, post, setRole, roleOf, page } = await openClub('OPEN');
+  await setRole(ann, 'MANAGER');
+  const [spam, rules] = [await post(ben, 'Spam'), await post(manager, 'Rules')];
+  expect(await on(ann, 'removePost', spam, `ban: true reason: "${'x'.repeat(1_001)}"`)).toBe('BAD_USER_INPUT');
+  expect(await on(ann, 'removePost', rules, 'ban: true')).toBe('not-the-channel-owner');
+  expect([await roleOf(ben), await page(ann)]).toEqual(['MEMBER', ['Rules', 'Spam']]);
+  expect([await on(ann, 'removePost', spam, 'ban: true'), await roleOf(ben), await page(ann)]).toEqual(['ok', 'BANNED', ['Rules']]);
 });
 
 test('a removal becomes final after 30 days, and not before', async () => {
@@ -332,4 +364,29 @@ test('a removal becomes final after 30 days, and not before', async () => {
   await site.system.caughtUp();
   await operate('erase', { graceMs: 1 });
   expect(await isInLog('markerexpired')).toBe(false);
+});
+
+test('an open appeal keeps a removed post beyond its 30 days, and granting it brings the post back', async () => {
+  const { services } = site.system;
+  const [winner, loser] = await Promise.all([join(), join()]);
+  const appeals = [];
+  for (const author of [winner, loser]) {
+    const post = await author.post('Contested');
+    await daysAgo(31, () => decide(site.mod, author, 'DELETE', `postId: "${post.id}"`));
+    const decision = `decisionId: "${(await caseOf(site.mod, author, 'person { lastDecision }')).person.lastDecision}"`;
+    await daysAgo(2, () => author.act('appeal', `${decision} words: "A mistake"`));
+    appeals.push({ author, post, decision });
+  }
+  const expire = () => runOnce(removalExpiry(services)).then(() => site.system.caughtUp());
+  await expire();
+  for (const { author, post, decision } of appeals) {
+    expect(await removedAs(author, post, 'text isKeptForAppeal')).toEqual({ text: 'Contested', isKeptForAppeal: true });
+    expect(await site.mod2.act('answerAppeal', `${decision} handle: "${author.handle}" granted: ${author === winner}`)).toBe('ok');
+  }
+  await expire();
+  expect(await postAs(loser, appeals[0]!.post)).toEqual({ text: 'Contested' });
+  expect((await readAll(site.system.node.log)).flatMap(({ events }) => events)).toContainEqual({
+    type: 'PostPurged',
+    postId: appeals[1]!.post.id,
+  });
 });

@@ -28,9 +28,14 @@ export type CreateChannelInput = {
   readonly posting?: ChannelPosting | null;
 };
 
-export type DeletePostInput = { readonly commandId?: string | null; readonly id: string };
-
 export type PinChannelPostInput = { readonly commandId?: string | null; readonly id: string; readonly pinned?: boolean };
+
+export type RemovePostInput = {
+  readonly ban?: boolean | null;
+  readonly commandId?: string | null;
+  readonly id: string;
+  readonly reason?: string | null;
+};
 
 export type SetChannelOptionsInput = {
   readonly commandId?: string | null;
@@ -182,9 +187,9 @@ export const pinChannelPostMutation = (
   "mutation($input:PinChannelPostInput!){result:pinChannelPost(input:$input){...ChannelResult}}" + channelResultFragment + channelFragment + userErrorFragment + listedChannelFragment + postFragment + postContentFragment + userFragment + mediaFragment
 ) as Operation<PinChannelPostMutation, { readonly input: PinChannelPostInput }>;
 
-export type RemoveChannelPostMutation = {
+export type RemovePostMutation = {
   readonly result: { readonly deletedId: string | null; readonly userErrors: ReadonlyArray<UserError> };
 };
-export const removeChannelPostMutation = (
-  "mutation($input:DeletePostInput!$reason:String){result:removeChannelPost(input:$input reason:$reason){deletedId userErrors{...UserError}}}" + userErrorFragment
-) as Operation<RemoveChannelPostMutation, { readonly input: DeletePostInput; readonly reason?: string | null }>;
+export const removePostMutation = (
+  "mutation($input:RemovePostInput!){result:removePost(input:$input){deletedId userErrors{...UserError}}}" + userErrorFragment
+) as Operation<RemovePostMutation, { readonly input: RemovePostInput }>;

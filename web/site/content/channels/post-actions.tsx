@@ -8,7 +8,7 @@ import { cachedPost } from '../../model/posts.ts';
 import { RevokeLinksField, revokeLinksIfChosen } from '../channel-links/revoke-field.tsx';
 import type { PostDialogProps } from '../posts/open-dialog.ts';
 import { summaryOf } from '../posts/summary.ts';
-import { pinChannelPostMutation, removeChannelPostMutation, setChannelRoleMutation } from './operations.generated.ts';
+import { pinChannelPostMutation, removePostMutation } from './operations.generated.ts';
 import { showError, storeChannel } from './state.ts';
 import { restorePost } from '../removals/restore.ts';
 
@@ -19,6 +19,9 @@ export function setPinnedInChannel(id: string, pinned: boolean): Promise<void> {
   }, showError);
 }
 
+/** The server counts graphemes, so it accepts every text of this many UTF-16 code units. */
+const reasonLengthMax = 1_000;
+
 export function RemovePostDialog({ id, onClose }: PostDialogProps) {
   // Another manager may remove the post while the dialog is open.
   const [post] = useState(cachedPost(id).peek());
@@ -27,10 +30,8 @@ export function RemovePostDialog({ id, onClose }: PostDialogProps) {
   const { author, channel } = post;
   const remove = async (entered: FormValues) => {
     const { reason = '', ban } = entered;
-    // The ban comes first, so that nothing has changed if it is refused.
-    if (ban) await mutate(setChannelRoleMutation, { id: channel.id, user: author.id, role: 'BANNED' });
+    await mutateOnce(removePostMutation, { input: { id, reason, ban: Boolean(ban) } });
     await revokeLinksIfChosen(channel.id, entered);
-    await mutateOnce(removeChannelPostMutation, { input: { id }, reason });
     onClose();
     cachedPost(id).value = null;
     showToast(ban ? t('removals.doneAndBanned', { handle: author.handle }) : t('removals.done'), {
@@ -47,7 +48,7 @@ export function RemovePostDialog({ id, onClose }: PostDialogProps) {
         <p>{t('channels.removePostHint')}</p>
         <label class="field">
           <span>{t('channelNotices.reason')}</span>
-          <textarea class="input" name="reason" dir="auto" rows={2} />
+          <textarea class="input" name="reason" dir="auto" rows={2} maxLength={reasonLengthMax} />
           <small>{t('channelNotices.reasonHint')}</small>
         </label>
         <label class="check">

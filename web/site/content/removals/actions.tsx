@@ -18,7 +18,7 @@ export const outcomeOf = (removal: Removal): Outcome | undefined => outcomes.val
 
 /** Says how long a removed post is kept, and offers to restore or delete it if the viewer may. */
 export function RemovalActions({ removal, onChange }: { readonly removal: Removal; readonly onChange?: (() => unknown) | undefined }) {
-  const { id, restorableUntil, viewerCanRestore, viewerCanDelete } = removal;
+  const { id, restorableUntil, isKeptForAppeal, viewerCanRestore, viewerCanDelete } = removal;
   const [isConfirming, setConfirming] = useState(false);
   const outcome = outcomeOf(removal);
   const finish = (next: Outcome) => {
@@ -31,6 +31,8 @@ export function RemovalActions({ removal, onChange }: { readonly removal: Remova
       <p class="removal-note" aria-live="polite">
         {outcome ? (
           <b>{t(outcome === 'restored' ? 'removals.restored' : 'posts.deleted')}</b>
+        ) : isKeptForAppeal ? (
+          t('removals.keptForAppeal')
         ) : (
           t('removals.keptUntil', { time: fullTime(restorableUntil) })
         )}

@@ -16,16 +16,18 @@ export type Removal = {
   readonly removedAt: string;
   readonly removedBy: RemovalAuthority;
   readonly restorableUntil: string;
+  readonly isKeptForAppeal: boolean;
   readonly viewerCanRestore: boolean;
   readonly viewerCanDelete: boolean;
 };
-export const removalFragment = "fragment Removal on PostRemoval{id removedAt removedBy restorableUntil viewerCanRestore viewerCanDelete}";
+export const removalFragment = "fragment Removal on PostRemoval{id removedAt removedBy restorableUntil isKeptForAppeal viewerCanRestore viewerCanDelete}";
 
 export type RemovedPost = {
   readonly id: string;
   readonly removedAt: string;
   readonly removedBy: RemovalAuthority;
   readonly restorableUntil: string;
+  readonly isKeptForAppeal: boolean;
   readonly viewerCanRestore: boolean;
   readonly viewerCanDelete: boolean;
   readonly text: string;
@@ -43,7 +45,7 @@ export type RemovedPost = {
     readonly playback: { readonly url: string } | null;
   }>;
 };
-export const removedPostFragment = "fragment RemovedPost on RemovedPost{id removedAt removedBy restorableUntil viewerCanRestore viewerCanDelete text contentWarning pollOptions attachments createdAt reason isEarlierVersion author{handle}channel{id name access}media{url description playback{url}}}";
+export const removedPostFragment = "fragment RemovedPost on RemovedPost{id removedAt removedBy restorableUntil isKeptForAppeal viewerCanRestore viewerCanDelete text contentWarning pollOptions attachments createdAt reason isEarlierVersion author{handle}channel{id name access}media{url description playback{url}}}";
 
 export type RemovedPostQuery = { readonly removedPost: RemovedPost | null };
 export const removedPostQuery = (

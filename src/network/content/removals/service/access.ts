@@ -6,17 +6,18 @@ import type { UserId } from '../../../../events/ids.ts';
 import { findRole } from '../../../identity/roles/roles.ts';
 import { isProduct } from '../../../../gateway/context.ts';
 
-/** The authorities in whose name the viewer can act on a post, lowest first. */
+/** The authorities in whose name the viewer can act on a post, lowest first. Nobody has any over their own post. */
 export async function findAuthorities(context: Context, post: PostOwners): Promise<RemovalAuthority[]> {
   if (isProduct(context)) return ['SERVER'];
+  if (post.authorId === context.viewerId) return [];
   const [view, isModerator] = await Promise.all([post.channelId && findView(context, post.channelId), moderates(context, post.authorId)]);
   const manages = view?.role === 'MANAGER' && view.channel.status === 'ACTIVE';
   return [...(manages ? (['MANAGER'] as const) : []), ...(isModerator ? (['STAFF'] as const) : [])];
 }
 
-/** As in a decision, staff cannot moderate themselves, and only operators can moderate other staff. */
+/** As in a decision, only operators can moderate other staff. */
 async function moderates(context: Context, authorId: UserId): Promise<boolean> {
-  if (authorId === context.viewerId || !(await isStaff(context))) return false;
+  if (!(await isStaff(context))) return false;
   return viewerIsOperator(context) || (await findRole(context.services, authorId)) === null;
 }
 

@@ -1,6 +1,6 @@
 import DataLoader from 'dataloader';
 import { Edge, pageRange, toConnection, type Connection, type PageArguments } from '../../../../gateway/connections.ts';
-import { type Removal, findRemovals, findRemovedPostIdAt, readRemovals } from '../queries.ts';
+import { type Removal, findRemovals, findRemovedPostIdAt, hasExpired, readRemovals } from '../queries.ts';
 import { type AtLeast, waitForAtLeast } from '../../../model/read-your-writes.ts';
 import type { Context } from '../../../model/context.ts';
 import { type PostId, parsePostId } from '../../../model/values/post-id.ts';
@@ -23,15 +23,16 @@ export interface RemovedPost extends Removal {
 export async function loadRemovedPost(context: Context, id: PostId): Promise<RemovedPost | null> {
   const { loaders, services } = context;
   const removal = await loaders
-    .once('removals', () => new DataLoader((ids: readonly PostId[]) => findRemovals(services.database, ids)))
+    .once('removals', () => new DataLoader((ids: readonly PostId[]) => findRemovals(services.database, ids, services.clock.now())))
     .load(id);
-  if (removal === undefined || removal.restorableUntil <= services.clock.now()) return null;
+  if (removal === undefined || hasExpired(removal, services.clock.now())) return null;
   const post = await withRights(context, removal);
   return post.viewerCanRestore || post.authorId === context.viewerId ? post : null;
 }
 
 async function withRights(context: Context, removal: Removal): Promise<RemovedPost> {
-  const viewerCanRestore = (await findAuthorities(context, removal)).some((authority) => mayRestore(authority, removal.removedBy));
+  const held = removal.isInDeletedChannel ? [] : await findAuthorities(context, removal);
+  const viewerCanRestore = held.some((authority) => mayRestore(authority, removal.removedBy));
   const viewerCanDelete = removal.authorId === context.viewerId || (viewerCanRestore && (isProduct(context) || viewerIsOperator(context)));
   const readsAsStaff = viewerCanRestore && removal.removedBy === 'STAFF';
   return { ...(readsAsStaff ? await withReportedVersion(context.services, removal) : removal), viewerCanRestore, viewerCanDelete };

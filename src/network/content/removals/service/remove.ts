@@ -9,12 +9,13 @@ import { isProduct } from '../../../../gateway/context.ts';
 import { loadRemovedPost } from './read.ts';
 import { managerOf } from '../../channels/service/send.ts';
 import { parseModerationText } from '../../../model/values/moderation-text.ts';
-import { removalsGeneration } from '../events.ts';
+import { setChannelRole } from '../../channels/service/roles.ts';
 import { viewerIsOperator } from './access.ts';
 import { requireScope } from '../../../identity/external-users/scopes.ts';
 
 interface RemovalInput extends PostActionInput {
   readonly reason?: string | null | undefined;
+  readonly ban?: boolean | null | undefined;
 }
 
 type DeletionResult = Result<{ readonly deletedId: PostId }>;
@@ -27,18 +28,22 @@ export async function removePost(context: Context, input: RemovalInput, { onlyIn
   const reason = parseModerationText(input.reason, 'reason');
   const post = await findTarget(context, input.id);
   if (post === undefined) return fail('post-not-found', 'id');
-  if (onlyInChannel || !isProduct(context)) {
+  if (onlyInChannel || input.ban || !isProduct(context)) {
     const refusal = await checkManagedPost(context, post.channelId);
     if (refusal) return refusal;
   }
   const { id: postId, authorId, channelId } = post;
   const { by } = managerOf(context);
+  // The ban is the only step that can still be refused, so it comes first.
+  if (input.ban) {
+    const banned = await setChannelRole(context, { id: channelId!, user: authorId, role: 'BANNED', commandId: input.commandId });
+    if (!banned.ok) return banned;
+  }
   const notice = { ...(channelId && { channelId }), ...(reason && { reason }) };
-  // `removeChannelPost` must keep working beside older nodes.
-  const isFinal = by === authorId || (onlyInChannel && !context.services.cluster.understands(removalsGeneration));
-  const command = isFinal
-    ? ({ type: 'RemoveChannelPost', postId, ...(by && { managerId: by }), ...(by !== authorId && notice) } as const)
-    : ({ type: 'RemovePost', postId, authority: by ? 'MANAGER' : 'SERVER', ...(by && { by }), ...notice } as const);
+  const command =
+    by === authorId
+      ? ({ type: 'RemoveChannelPost', postId, managerId: by } as const)
+      : ({ type: 'RemovePost', postId, authority: by ? 'MANAGER' : 'SERVER', ...(by && { by }), ...notice } as const);
   const result = await sendToAuthor(context, post, { ...command, byOperator: true }, input);
   return result.ok ? { ...result, deletedId: postId } : result;
 }
@@ -54,7 +59,7 @@ export async function deleteRemovedPost(context: Context, input: PostActionInput
   if (!isOwn && !isProduct(context) && !viewerIsOperator(context))
     return fail((await loadRemovedPost(context, post.id)) ? 'not-the-author' : 'post-not-found', 'id');
   if (!isOwn) requireScope(context, 'MODERATION');
-  const [removal] = isOwn ? [] : await findRemovals(context.services.database, [post.id]);
+  const [removal] = isOwn ? [] : await findRemovals(context.services.database, [post.id], context.services.clock.now());
   if (removal?.removedBy === 'STAFF' && isProduct(context)) return fail('post-not-found', 'id');
   // The record shows its posts to all staff, who may not read what a manager removed.
   const isRecorded = removal?.removedBy === 'STAFF';

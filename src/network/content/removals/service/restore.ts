@@ -1,5 +1,5 @@
 import { findTarget, sendToAuthor } from './send.ts';
-import { type Removal, type PostOwners, findRemovals } from '../queries.ts';
+import { type Removal, type PostOwners, findRemovals, hasExpired } from '../queries.ts';
 import type { Context } from '../../../model/context.ts';
 import { type Failure, type Result, fail } from '../../../model/result.ts';
 import type { PostActionInput } from '../../posts/input.ts';
@@ -20,12 +20,12 @@ export async function restorePost(context: Context, input: PostActionInput): Pro
   const post = await findTarget(context, input.id);
   if (post === undefined) return fail('post-not-found', 'id');
   const { id: postId, channelId } = post;
-  const [[removal], held] = await Promise.all([findRemovals(database, [postId]), findAuthorities(context, post)]);
+  const [[removal], held] = await Promise.all([findRemovals(database, [postId], clock.now()), findAuthorities(context, post)]);
   const authority = held.find((each) => removal && mayRestore(each, removal.removedBy)) ?? held[0];
   if (authority === undefined) return explainRefusal(context, post, removal);
   if (authority === 'STAFF') requireScope(context, 'MODERATION');
   if (channelId && (await loadChannel(context, channelId))?.status === 'DELETED') return fail('channel-not-found', 'id');
-  if (removal && removal.restorableUntil <= clock.now()) return fail('post-not-restorable', 'id');
+  if (removal && hasExpired(removal, clock.now())) return fail('post-not-restorable', 'id');
   const command = {
     type: 'RestorePost',
     postId,
@@ -40,6 +40,8 @@ export async function restorePost(context: Context, input: PostActionInput): Pro
 
 /** Only the author may learn from the error that the post was removed rather than deleted. */
 async function explainRefusal(context: Context, { authorId, channelId }: PostOwners, removal: Removal | undefined): Promise<Failure> {
-  if (removal && authorId === context.viewerId && removal.removedBy !== 'MANAGER') return fail('removed-by-staff', 'id');
-  return (await checkManagedPost(context, channelId)) ?? fail('post-not-found', 'id');
+  const isOwn = authorId === context.viewerId;
+  if (isOwn && removal && removal.removedBy !== 'MANAGER') return fail('removed-by-staff', 'id');
+  const ownRefusal = removal ? 'cannot-restore-own-post' : 'post-not-restorable';
+  return (await checkManagedPost(context, channelId)) ?? fail(isOwn ? ownRefusal : 'post-not-found', 'id');
 }
