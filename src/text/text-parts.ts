@@ -26,6 +26,8 @@ const handleLetter = String.raw`[A-Za-z0-9_\uff21-\uff3a\uff41-\uff5a\uff10-\uff
 const nameLetter = String.raw`\p{Cased}\u0300-\u036f0-9_\uff10-\uff19\uff3f`;
 /** Invisible characters from pasted text, which do not end a name. */
 const invisible = String.raw`[\u00ad\u200c\u200d\u2060]`;
+/** Other systems allow dots and hyphens in a name, so "@ann.smith" is somebody other than "ann". */
+const nameGoesOn = String.raw`[.\-\u2010\u2011\uff0d\uff0e]${invisible}?[\p{L}\p{N}_]`;
 
 /** Matches `sign` unless it follows `before`. A preceding slash usually indicates a URL path, but "#rock/#pop" is still two hashtags. */
 function signNotAfter(before: string, sign: string): string {
@@ -37,7 +39,7 @@ const hash = String.raw`[#\uff03]`;
 const patterns = [
   // Skips email addresses, including "a+@b.org", and accounts on other servers.
   String.raw`${at}(?<=[\p{L}\p{M}\p{N}_][$%&*+=^~-]{0,8}${at})${domain}`,
-  String.raw`${signNotAfter(`[${nameLetter}/@\uff20]`, at)}(?<handle>${handleLetter}{1,30})(?!${invisible}?[${nameLetter}]|${at}|(?:\.[\w-]+){2})`,
+  String.raw`${signNotAfter(`[${nameLetter}/@\uff20]`, at)}(?<handle>${handleLetter}{1,30})(?!${invisible}?[${nameLetter}]|${at}|${nameGoesOn})`,
   // "&#39;" is an HTML entity, not a hashtag.
   String.raw`${signNotAfter(String.raw`(?![${unspaced}])[\p{L}\p{M}\p{N}_/&#\uff03]`, hash)}(?!\p{M})(?<tag>${tag}{0,${hashtagLengthMax - 1}})(?!${tagJoiner}?${tagLetter})`,
 ];

@@ -73,6 +73,15 @@ test('registering a mentioned handle later grants no access, and an unknown visi
   expect(await read(friend)).toContain('psst');
 });
 
+test('a longer name that begins with a handle grants that user no access', async () => {
+  const [ann, writer] = await signUp(system.urls[0], 'ann', 'writer');
+  const posts = [];
+  for (const text of ['For @ann.smith', 'For @ann-marie', 'Thanks, @ann.']) posts.push(await writer.post(text, followersOnly));
+  await system.caughtUp();
+  const read = await Promise.all(posts.map(async ({ id }) => (await ann.ask(`{ post(id: "${id}") { text } }`)).post));
+  expect(read).toEqual([null, null, { text: 'Thanks, @ann.' }]);
+});
+
 test('the images of a followers-only post need a signed URL, which stops working when the post is deleted', async () => {
   const { id, media } = await wren.post('', { ...followersOnly, media: [{ id: (await upload(system.urls[0], wren.token!)).id }] });
   const { url } = media[0]!;

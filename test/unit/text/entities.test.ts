@@ -69,6 +69,8 @@ describe('mentions', () => {
     ['ada@example.org, @ada@example.org, @ada@例え.jp, @ada.bsky.social, example.org/@ada', []],
     ['josé@example.org, иван@example.org, 山田@example.jp', []],
     ['a+@b.org, a-@b.org, c++@b.org, a_=@b.org', []],
+    ['@ann.smith @ann-marie @ann.2 @ann\u2011marie @ann.иван ＠ａｎｎ．ｓ', []],
+    ['Thanks, @ann. @bob- and @eve...', ['ann', 'bob', 'eve']],
     ['@ada+@bob, thanks-@eve.', ['ada', 'bob', 'eve']],
     ['https://example.org/@ada', []],
     [`@${'a'.repeat(31)}`, []],
