@@ -17,7 +17,7 @@ export interface AuthoredPost extends Omit<Post, 'key'> {
 /** Assigns authors and fingerprints. The batches must be in file order, because a fingerprint counts earlier occurrences of its text. */
 export async function* withAuthors(
   batches: AsyncIterable<readonly Post[]>,
-  { users, followers }: UserIndex,
+  { users, followers }: Pick<UserIndex, 'users' | 'followers'>,
   seed: number,
 ): AsyncGenerator<readonly AuthoredPost[]> {
   const fingerprintOf = createFingerprinter();

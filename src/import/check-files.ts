@@ -17,7 +17,8 @@ import { ImportFileError } from './text/import-file-error.ts';
 import type { FileUser } from './users.ts';
 import type { Ignored } from './columns/ignored.ts';
 import { ChosenValues, type ColumnValue } from './columns/chosen-values.ts';
-import { suggestDateColumn } from './columns/dates.ts';
+import { privateMentionsOf } from './people/mentions.ts';
+import type { Handle } from '../platform/handle.ts';
 import { excludedReason } from './columns/marks.ts';
 import { surveyColumns } from './columns/survey.ts';
 import { readConventions } from './columns/conventions.ts';
@@ -35,9 +36,13 @@ export interface ImportFiles {
   readonly server?: string | undefined;
   /** Makes an archive's account private, and all its posts followers-only. */
   readonly followersOnly?: boolean | undefined;
+  /** Tweets are public unless their archive shows otherwise. */
+  readonly wasPublic?: boolean | undefined;
+  /** The users whose existing accounts belong to the people in the files. */
+  readonly sameUsers?: readonly FileUser[] | 'all' | undefined;
   /** An export, or a folder of them. */
   readonly messages?: string | undefined;
-  /** The column of a posts table that has the original dates. */
+  /** The column of a posts table that has the original dates, or `none`. */
   readonly dateColumn?: string | undefined;
   /** Columns that do not mark rows as private or deleted, whatever their names suggest. */
   readonly ignoreColumns?: readonly string[] | undefined;
@@ -70,8 +75,8 @@ export interface CheckedFiles {
   readonly ignored: readonly Ignored[];
   /** Posts for all members of a members-only site, which become followers-only. */
   readonly narrowed: number;
-  /** The column of the posts that seems to have their dates, unless the dates are kept. */
-  readonly unusedDateColumn: string | undefined;
+  /** The handles that the followers-only posts of a table mention. */
+  readonly privatelyMentioned: ReadonlySet<Handle>;
 }
 
 /** @throws {ImportFileError} */
@@ -102,6 +107,7 @@ export async function checkFiles(files: ImportFiles, context: CheckContext): Pro
     userIndex,
     newcomers: new Set(),
     privateAuthors: new Map(),
+    privatelyMentioned: new Set(),
     ids: new Set(),
     media,
     onSkipped: skippedRows.add,
@@ -162,7 +168,7 @@ export async function checkFiles(files: ImportFiles, context: CheckContext): Pro
     privateAuthors: state.privateAuthors,
     leftOut: leftOut.filter(({ count }) => count > 0),
     ignored: reading.ignored.list((column) => reasons.some((what) => what.endsWith(excludedReason('', column)))),
-    unusedDateColumn: posts?.format === 'table' && !posts.date ? suggestDateColumn(posts.layout) : undefined,
+    privatelyMentioned: state.privatelyMentioned,
     narrowed: archive?.posts.filter(({ isNarrowed }) => isNarrowed).length ?? 0,
   };
 }
@@ -181,6 +187,7 @@ interface CheckState extends CheckContext {
   readonly userIndex: UserIndex;
   readonly newcomers: Set<FileUser>;
   readonly privateAuthors: Map<FileUser, string>;
+  readonly privatelyMentioned: Set<Handle>;
   /** Post ids. */
   readonly ids: Set<string>;
   readonly media: { images: number; others: number };
@@ -189,7 +196,7 @@ interface CheckState extends CheckContext {
 
 async function checkPosts(
   posts: PostsFile,
-  { userIndex, newcomers, privateAuthors, ids, media, signal, count: reportRows, onSkipped }: CheckState,
+  { userIndex, newcomers, privateAuthors, privatelyMentioned, ids, media, signal, count: reportRows, onSkipped }: CheckState,
 ): Promise<{ count: number; longestText: number }> {
   const areAuthored = hasAuthors(posts);
   const checkOrder = posts.format === 'archive' ? () => undefined : createOrderCheck(posts.path);
@@ -210,6 +217,8 @@ async function checkPosts(
       media.images += post.images?.length ?? 0;
       media.others += post.otherMedia ?? 0;
       if (!areAuthored) continue;
+      // An archive's mentions name their server.
+      if (posts.format !== 'archive') for (const handle of privateMentionsOf(post)) privatelyMentioned.add(handle as Handle);
       if (!isPublicOrUnlisted(post.details))
         privateAuthors.set(
           post.author!,

@@ -17,7 +17,7 @@ export interface ImportContext extends Sender {
   readonly throttle?: Throttle;
   /** Waits until the read models have caught up with all sent commands. Undefined on a node without a database. */
   readonly readModels?: (() => Promise<Queryable>) | undefined;
-  /** Without it, follows of private accounts remain requests. */
+  /** A member's import has none. It acts only as that member, and its follows of private accounts remain requests. */
   readonly log?: Pick<EventLog, 'read'>;
   /** Every post that a user has had here, with its time. */
   readonly readPostTimes?: (user: UserId) => Promise<readonly (readonly [PostId, number])[]>;

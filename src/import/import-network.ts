@@ -7,7 +7,7 @@ import { readFollows } from './follows-file.ts';
 import { postsPhase } from './import-posts.ts';
 import { examplesByReason, type Skipped, skippedItem, sumByReason } from './skipped.ts';
 import { type ImportedPosts, withLinks } from './linked-posts.ts';
-import { findEarlierImports } from './personal/earlier-imports.ts';
+import { findEarlierImports, findSettledOwners } from './personal/earlier-imports.ts';
 import { importAccount } from './personal/import-account.ts';
 import { importEdits } from './personal/import-edits.ts';
 import { importMessages } from './personal/import-messages.ts';
@@ -22,7 +22,11 @@ import { type Phase, type PhaseResult, runPhase } from './sending/run-phase.ts';
 import { commandRequest } from './sending/send-commands.ts';
 import { createUserIds, handleOf } from './users.ts';
 import type { Ignored } from './columns/ignored.ts';
-import type { ArchivedAccount } from './personal/archived-account.ts';
+import { createAccounts } from './people/accounts.ts';
+import { withoutNamesakes } from './people/mentions.ts';
+import { planUsers } from './people/plan-users.ts';
+import { addressRecording, registration } from './people/register.ts';
+import { withRedatedIds } from './redated-posts.ts';
 import type { CheckContext } from './user-index.ts';
 
 export interface ImportRequest extends ImportFiles {
@@ -55,14 +59,12 @@ export interface ImportSummary {
   readonly ignored?: readonly Ignored[];
   /** Posts for all members of a members-only site, which became followers-only. */
   readonly narrowed?: number;
-  /** The posts are dated today, although this column seems to have their dates. */
-  readonly unusedDateColumn?: string;
   /** Posts that the operator should review. */
   readonly warnings?: readonly Skipped[];
   /** The first items of `leftOut` and `warnings`, by their `what`. */
   readonly examples?: Readonly<Record<string, readonly string[]>>;
-  /** Tweets were imported as public, although an archive does not always record that the account was protected. */
-  readonly hasPublicTweets?: true;
+  /** Tweets that became followers-only, because nothing says that they were public. */
+  readonly presumedPrivate?: number;
   readonly elapsedMs: number;
 }
 
@@ -101,14 +103,23 @@ export async function importCheckedFiles(
   context: ImportContext,
 ): Promise<Omit<ImportSummary, 'elapsedMs'>> {
   const { namespace } = context;
-  const { follows, userIndex, postCount, reactions, reactionCount, newcomers, privateAuthors, leftOut } = files;
-  const readLinked = (file: PostsFile, ids: ImportedPosts) => withLinks(withAuthors(readPosts(file), userIndex, request.seed), ids);
+  const { follows, userIndex, postCount, reactions, reactionCount, leftOut } = files;
+  const localAccounts = createAccounts(context, request);
+  const plan = await planUsers(files, request, localAccounts);
+  const { users, existing } = plan;
+  const hasDates = files.posts?.format === 'table' && (files.posts.date ?? files.posts.unusedDateAt) !== undefined;
+  const earlierTables = hasDates && existing.size > 0 ? await context.readModels?.() : undefined;
+  function readLinked(file: PostsFile, ids: ImportedPosts) {
+    const authored = withAuthors(withoutNamesakes(readPosts(file), plan.mentionedNamesakes), plan.authors, request.seed);
+    return withLinks(earlierTables ? withRedatedIds(authored, earlierTables) : authored, ids);
+  }
   const earlier = files.posts?.format === 'archive' ? await findEarlierImports(files.posts, context) : undefined;
+  const privateAuthors = new Map(files.privateAuthors);
+  for (const owner of earlier ? findSettledOwners(earlier.archive) : []) privateAuthors.delete(owner);
   let posts = earlier?.archive ?? files.posts;
   const images = files.hasImages ? new ImageImport(posts!, { ...context, uploader: await context.openUploader?.() }) : undefined;
   if (images) posts = await images.check(readLinked(posts!, new Map()));
   if (posts?.format === 'archive') posts = repairThreads(posts);
-  const users = newcomers.length === 0 ? userIndex.users : [...userIndex.users, ...newcomers];
 
   const idOf = createUserIds(namespace);
   const commandIdOf = createCommandIds(namespace);
@@ -120,14 +131,15 @@ export async function importCheckedFiles(
     total: users.length,
     items: inBatches(users),
     userOf: (user) => user,
-    toCommand(user) {
-      const handle = handleOf(user);
-      const { passwordHash } = request;
-      return commandRequest(commandIdOf('register', handle), { type: 'RegisterUser', handle, name: handle, passwordHash });
-    },
+    toCommand: (user) => registration(user, plan, localAccounts, request.passwordHash),
     // This no-op command is rejected if the user has since been suspended or deleted.
     statusProbe: (user) => commandRequest(commandIdOf('ask', handleOf(user)), { type: 'UpdateProfile' }),
   });
+  // Somebody may have signed up with one of the names in the meantime.
+  if (registered.repeated > users.filter((user) => existing.has(user)).length) await planUsers(files, request, localAccounts);
+  const { users: unrecorded, toCommand: recordAddress } = addressRecording(plan, localAccounts);
+  if (unrecorded.length > 0)
+    await send({ name: 'users', total: unrecorded.length, items: inBatches(unrecorded), userOf: (user) => user, toCommand: recordAddress });
   const inactiveCount = inactiveUsers.list().length;
   let followed = emptyResult;
   if (follows !== undefined)
@@ -194,7 +206,7 @@ export async function importCheckedFiles(
     await importAccount(account, imported, importer, context);
     await importProfile(account, importer, context);
   }
-  if (files.messages.length > 0) await importMessages(files.messages, importer, context);
+  if (files.messages.length > 0) await importMessages(files.messages, localAccounts, importer, context);
   const allLeftOut = [...leftOut, ...(images?.leftOut ?? []), ...importer.leftOut];
   const warnings = earlier?.warnings ?? [];
   const ignored = files.ignored.flatMap(({ path, kind, names }) => names.map((name) => skippedItem(`ignored ${kind}`, `${path}: ${name}`)));
@@ -214,7 +226,7 @@ export async function importCheckedFiles(
     leftOut: sumByReason(allLeftOut),
     ...(warnings.length > 0 && { warnings: sumByReason(warnings) }),
     ...(warnings.length + allLeftOut.length > 0 && { examples: examplesByReason([...warnings, ...allLeftOut]) }),
-    ...noticesAbout(files, accounts),
+    ...noticesAbout({ ...files, posts }),
   };
 }
 
@@ -237,17 +249,13 @@ export async function previewImport(request: ImportFiles, context: CheckContext)
     absent: [],
     leftOut: sumByReason(leftOut),
     examples: examplesByReason(leftOut),
-    ...noticesAbout(files, files.posts?.format === 'archive' ? files.posts.accounts : []),
+    ...noticesAbout(files),
   };
 }
 
-function noticesAbout({ ignored, narrowed, unusedDateColumn }: CheckedFiles, accounts: readonly ArchivedAccount[]) {
-  return {
-    ...(ignored.length > 0 && { ignored }),
-    ...(narrowed > 0 && { narrowed }),
-    ...(unusedDateColumn && { unusedDateColumn }),
-    ...(accounts.some(({ network, locked }) => network === 'twitter' && !locked) && { hasPublicTweets: true as const }),
-  };
+function noticesAbout({ ignored, narrowed, posts }: CheckedFiles) {
+  const presumedPrivate = posts?.format === 'archive' ? posts.posts.filter((post) => post.isPresumedPrivate && !post.existingId).length : 0;
+  return { ...(ignored.length > 0 && { ignored }), ...(narrowed > 0 && { narrowed }), ...(presumedPrivate > 0 && { presumedPrivate }) };
 }
 
 /** Users are queued in batches, because queuing millions at once would block the event loop. */

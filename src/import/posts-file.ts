@@ -16,7 +16,7 @@ import { isMissingText } from '../text/cells.ts';
 import { concernsAudience } from '../text/row-marks.ts';
 import { isBlank, oneColumn, type Row } from './text/rows.ts';
 import { type FileUser, type Naming, handleOf, parseUser, invalidUserMessage, quote } from './users.ts';
-import { parseDateCell } from './columns/dates.ts';
+import { parseDateCell, parseTime } from './columns/dates.ts';
 import { checkMarks, excludedReason, type Excluded, type MarkColumn } from './columns/marks.ts';
 import { checkQuoting } from './columns/misread-rows.ts';
 import { checkGuardCells, isOtherHeader, isRowCount } from './columns/row-shape.ts';
@@ -31,6 +31,8 @@ export interface Post extends Links, PostImages {
   readonly key?: string;
   /** The original creation time, in milliseconds since the epoch. */
   readonly time?: number;
+  /** The time in a table whose posts are dated today. */
+  readonly unusedTime?: number;
   readonly editedAt?: number;
   readonly details?: PostDetails;
   /** Set only for rows with images. */
@@ -52,6 +54,8 @@ export interface ArchivePost extends Post {
   readonly isLongTweet?: true;
   /** It was for all members of a members-only site, and becomes followers-only. */
   readonly isNarrowed?: true;
+  /** It becomes followers-only, because nothing says that it was public. */
+  readonly isPresumedPrivate?: true;
 }
 
 /** A text file with one post per line, a table, or personal archives. */
@@ -83,10 +87,12 @@ export interface PostsTable extends TextFile {
   readonly surveyed?: SurveyedColumns;
   /** The columns that a row of the wrong length must have a value in. */
   readonly guards?: readonly number[];
-  /** The column in which a private author's rows must state their audience, unless the operator has said what an empty cell means. */
+  /** The column in which rows must state their audience, unless the operator has said what an empty cell means. */
   readonly unclearIfEmpty?: string | undefined;
   /** The column with the original dates, and the latest date that it may contain. The posts then become history. */
   readonly date?: { readonly at: number; readonly now: number } | undefined;
+  /** The column with dates that the operator has chosen not to keep. */
+  readonly unusedDateAt?: number | undefined;
   /** The operator has said that the file is properly quoted, with --posts-format table. */
   readonly isQuotingTrusted?: boolean;
   /** The texts are HTML-escaped, with "&amp;" for "&". */
@@ -177,19 +183,25 @@ async function* withoutExcluded(
   for await (const batch of batches) yield batch.flatMap((row) => screen(row));
 }
 
-/** The file makes the author of a followers-only post private, so their posts without an audience are not public by default. */
+/** An empty cell does not mean "public" in a row of an author whom the file makes private, or if other rows say both "public" and "followers". */
 function createAudienceCheck({ path, unclearIfEmpty: column }: PostsTable): (post: Post, lacksAudience: boolean) => void {
   const [privateAuthors, unclearAuthors] = [new Set<Post['author']>(), new Set<Post['author']>()];
+  let statesPublic = false;
   return ({ author, details }, lacksAudience) => {
     if (column === undefined || author === undefined) return;
     if (details?.visibility === 'followers') privateAuthors.add(author);
     else if (lacksAudience) unclearAuthors.add(author);
-    if (!privateAuthors.has(author) || !unclearAuthors.has(author)) return;
+    else statesPublic = true;
+    const isOfPrivateAuthor = privateAuthors.has(author) && unclearAuthors.has(author);
+    if (!isOfPrivateAuthor && !(statesPublic && privateAuthors.size > 0 && unclearAuthors.size > 0)) return;
+    const row = isOfPrivateAuthor
+      ? `a row of ${quote(handleOf(author))}, whose account other rows make private`
+      : `a row of ${quote(handleOf([...unclearAuthors][0]!))}, although other rows are public and followers-only`;
     const pair = quote(`${column}=`);
     throw new ImportFileError(
       path,
       undefined,
-      `the column ${quote(column)} is empty in a row of ${quote(handleOf(author))}, whose account other rows make private. Fill it in, or add --keep-values ${pair} to publish such rows, or --skip-values ${pair} to skip them`,
+      `the column ${quote(column)} is empty in ${row}. Fill it in, or add --keep-values ${pair} to publish such rows, or --skip-values ${pair} to skip them`,
     );
   };
 }
@@ -269,7 +281,9 @@ function parseRow(row: Row, file: PostsTable): TableRow | string | undefined {
   const incomplete = checkGuardCells(row, file);
   if (incomplete !== undefined) return incomplete;
   const time = file.date && parseDateCell(row[file.date.at] ?? '', file.date.now);
-  if (typeof time === 'string') return time;
+  if (typeof time === 'string')
+    return `${time}. Correct it, name another column with --date-column, or date all posts today with --date-column none`;
+  const unusedTime = file.unusedDateAt === undefined ? NaN : parseTime(row[file.unusedDateAt]?.trim() ?? '');
   const details = file.details && parseDetailCells(row, file.details);
   if (typeof details === 'string') return details;
   if (details?.visibility === 'followers' && !hasAuthors(file))
@@ -297,6 +311,7 @@ function parseRow(row: Row, file: PostsTable): TableRow | string | undefined {
     ...media,
     ...(details && { details }),
     ...(time !== undefined && { time }),
+    ...(unusedTime >= 0 && { unusedTime }),
     ...((file.unclearIfEmpty !== undefined || 'replyTo' in links) && !hasOwnAudience(row, file) && { lacksAudience: true as const }),
   };
   if (file.author === undefined) return { ...post, author: writer };

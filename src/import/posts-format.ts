@@ -15,6 +15,7 @@ import { type KnownUsers, type Naming, detectNaming, quote } from './users.ts';
 import { normalizeName } from '../text/cells.ts';
 import { findMarkUnlessIgnored, type MarkColumn } from './columns/marks.ts';
 import { readConventions } from './columns/conventions.ts';
+import { suggestDateColumn } from './columns/dates.ts';
 import { surveyColumns } from './columns/survey.ts';
 import { findGuardColumns } from './columns/row-shape.ts';
 import { areNewestFirst } from './posts-order.ts';
@@ -31,7 +32,7 @@ export type PostsFormat = (typeof postsFormats)[number];
 
 export interface PostsOptions extends ArchiveOptions {
   readonly format?: PostsFormat | undefined;
-  /** The name of a table's column with the original dates. */
+  /** The name of a table's column with the original dates, or `none`. By default, it is recognized by its name. */
   readonly dateColumn?: string | undefined;
 }
 
@@ -44,8 +45,7 @@ export async function openPosts(
 ): Promise<PostsFile> {
   const { format, writer } = options;
   const archive = format === undefined ? await openArchive(path, { ...options, naming: known.naming }, reading) : undefined;
-  if (archive && options.dateColumn !== undefined)
-    throw new ImportFileError(path, undefined, 'is an archive, which has its own dates: omit --date-column');
+  const isUndated = options.dateColumn === 'none';
   if (archive !== undefined) return archive;
   if (looksLikeMessages(await readBeginning(path)))
     throw new ImportFileError(
@@ -58,7 +58,10 @@ export async function openPosts(
   const file = { ...(await openTexts(path, format, known)), writer, postLength: reading.postLength };
   if (writer !== undefined && file.format === 'table' && file.author !== undefined)
     throw new ImportFileError(path, undefined, 'already has an author column: omit --author, or remove that column');
-  const date = options.dateColumn === undefined ? undefined : findDateColumn(file, options.dateColumn);
+  const suggested = file.format === 'table' ? suggestDateColumn(file.layout) : undefined;
+  const dateName = isUndated ? suggested : (options.dateColumn ?? suggested);
+  const dateColumn = dateName === undefined ? undefined : findDateColumn(file, dateName);
+  const date = isUndated ? undefined : dateColumn;
   if (file.format === 'lines') return file;
   const images = await findImageColumns(path, file.layout);
   // Every JSON file is given image columns, which do not make its own "description" one.
@@ -80,6 +83,7 @@ export async function openPosts(
     ...file,
     images,
     date,
+    unusedDateAt: isUndated ? dateColumn?.at : undefined,
     surveyed: { ...surveyed, marks },
     guards: findGuardColumns(file, marks, reading),
     unclearIfEmpty: findUnclearIfEmpty(file, reading),

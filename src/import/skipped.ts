@@ -44,8 +44,10 @@ const exampleLengthMax = 200;
 /** Returns the first items for each reason. They are untrusted input, so control characters are removed. */
 export function examplesByReason(leftOut: readonly Skipped[]): Record<string, string[]> {
   const examples: Record<string, string[]> = {};
-  for (const { what, item } of leftOut)
-    if (item !== undefined && (examples[what] ??= []).length < examplesMax)
-      examples[what].push(item.slice(0, exampleLengthMax).replaceAll(/[\p{Cc}\p{Bidi_Control}]/gu, ' '));
+  for (const { what, item } of leftOut) {
+    if (item === undefined || (examples[what] ??= []).length >= examplesMax) continue;
+    const example = item.slice(0, exampleLengthMax).replaceAll(/[\p{Cc}\p{Bidi_Control}]/gu, ' ');
+    if (!examples[what].includes(example)) examples[what].push(example);
+  }
   return examples;
 }

@@ -77,6 +77,8 @@ export function concernsAudience(nameOrValue: string): boolean {
   return audienceWord.test(normalizeName(nameOrValue.slice(0, 200))) || findAddressMark(nameOrValue) !== undefined;
 }
 
+export const isExcludingFlag = (column: string): boolean => excludingName.test(markName(column));
+
 export const isStatusName = (column: string): boolean => statusName.test(markName(column));
 
 /** Whether a cell says that its row is not public, whichever column it is in. */

@@ -41,7 +41,14 @@ export const spec: CommandSpec = {
     },
     author: { placeholder: 'HANDLE', description: 'author of the posts, if the file names no author or you want a different handle' },
     'followers-only': {
-      description: "make an archive's account private and all its posts followers-only; use this for protected tweets",
+      description: "make an archive's account private and all its posts followers-only",
+    },
+    public: {
+      description: 'the tweets were public; without this, they are followers-only unless their archive shows that they were public',
+    },
+    'same-users': {
+      placeholder: 'LIST',
+      description: 'comma-separated handles, or "all", whose existing accounts belong to the people with those names in the files',
     },
     server: {
       placeholder: 'HOST',
@@ -50,7 +57,8 @@ export const spec: CommandSpec = {
     'dry-run': { description: 'check the files and show what would be imported, without writing anything' },
     'date-column': {
       placeholder: 'NAME',
-      description: 'keep the dates in this column of a posts table; the posts then appear in profiles and search, but not in timelines',
+      description:
+        'the column of a posts table that has its dates (default: one such as created_at). Dated posts appear in profiles and search, but not in timelines; "none" dates them today',
     },
     'ignore-columns': {
       placeholder: 'LIST',
@@ -73,7 +81,7 @@ export const spec: CommandSpec = {
     messages: {
       placeholder: 'FOLDER',
       description:
-        "direct messages to import: a Starling export (ZIP or folder), or a folder of exports. The messages that each export's owner sent are delivered to the users with the same handles on this site",
+        "direct messages to import: a Starling export (ZIP or folder), or a folder of exports. The messages that each export's owner sent are delivered to the accounts that were imported from the same site, or that --same-users names",
     },
     password: {
       placeholder: 'TEXT',
@@ -88,10 +96,10 @@ export const spec: CommandSpec = {
   settings: ['data', 'log', 'space', 'logLevel', 'label', 'backendOnly'],
   environment: [...serverSettings, 'media'],
   notes: [
-    `A ZIP file can be up to ${limits.importZipBytesMax / 1024 ** 3} GiB. Tweets become public unless the archive shows that the account was protected or you add --followers-only.`,
+    `A ZIP file can be up to ${limits.importZipBytesMax / 1024 ** 3} GiB.`,
     'Tables can be CSV, TSV or JSON, in UTF-8 or UTF-16, and optionally gzipped. docs/running/import-tables.md describes the formats.',
     'Rows that a column such as "is_private" or "deleted_at" marks are skipped, and an unknown status stops the import. The summary names every column that is ignored.',
-    'Numeric user ids become handles: 1117 becomes u1117. Posts without an author are assigned to random users, favoring users with many followers.',
+    'Numeric user ids become handles: 1117 becomes u1117. Posts without an author are assigned at random to the accounts that the follows table created, favoring those with many followers.',
     'Images are saved to the media store of the running server. If Starling is not running, set STARLING_MEDIA as you do for "starling start".',
     'All files are validated first. If a line is invalid, the command reports it and imports nothing. To resume an interrupted import, run it again with the same files and seed; nothing is duplicated. With different follows or a different seed, posts without an author get different authors and are imported a second time.',
   ],
@@ -110,6 +118,8 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
   const postsFormat = given.text['posts-format'];
   if (postsFormat !== undefined && !postsFormats.some((format) => format === postsFormat))
     throw new UsageError(`--posts-format: "${postsFormat}" is neither ${postsFormats.join(' nor ')}`);
+  if (given.switches.has('public') && given.switches.has('followers-only'))
+    throw new UsageError('pass either --public or --followers-only');
   const isDryRun = given.switches.has('dry-run');
   if (isDryRun && given.text['report'] !== undefined) throw new UsageError('--dry-run writes no file: omit --report');
   if (given.text['deletions'] !== undefined && !given.switches.has('compare'))
@@ -135,6 +145,8 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
     skipValues: given.text['skip-values'],
     server: given.text['server'],
     report: path(given.text['report']),
+    sameUsers: given.text['same-users'],
+    wasPublic: given.switches.has('public') || undefined,
     followersOnly: given.switches.has('followers-only') || undefined,
   };
   const args = { ...files, ...options, postsFormat, author, password, seed, inFlight };

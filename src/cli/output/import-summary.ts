@@ -6,7 +6,6 @@ import type { ImportSummary } from '../../import/import-network.ts';
 import type { Skipped } from '../../import/skipped.ts';
 import { describeSkipReason } from './skip-reasons.ts';
 import { sanitizeLine } from '../../text/control-characters.ts';
-import { shellWord } from './start-command.ts';
 
 type ImportFlags = Readonly<Partial<Record<'reactions' | 'messages' | 'password' | 'report', string>>>;
 
@@ -27,15 +26,13 @@ export function* summaryLines(summary: ImportSummary, args: ImportFlags): Genera
   if (summary.narrowed) yield `${describeNarrowed(summary.narrowed)} They are followers-only here, because this site is public.`;
   yield* itemized('Skipped', leftOut, examples);
   yield* ignoredLines('Ignored', summary);
-  const dateColumn = summary.unusedDateColumn;
-  if (dateColumn && summary.posts > 0) yield `The posts are dated today, because you did not pass --date-column ${shellWord(dateColumn)}.`;
   yield* itemized('Warning', warnings, examples);
   if (warnings.length > 0) yield 'These posts are still visible. To delete one, run "starling post delete ID".';
   if (args.report !== undefined) yield `The full list of skipped items is in ${args.report}.`;
   else if ([...leftOut, ...warnings].some(({ what, count }) => count > (examples[what]?.length ?? count)))
     yield 'For the full list, run the import again with --report FILE.';
-  if (summary.hasPublicTweets)
-    yield 'The tweets are public, unless the account is private here. Archives do not always mark protected or Circle tweets, so please review them.';
+  if (summary.presumedPrivate)
+    yield `${describePresumed(summary.presumedPrivate)} They are followers-only. To publish them instead, undo the import with "starling recover", and repeat it with --public.`;
   if (users > knownUsers && args.password === undefined)
     yield 'The new users cannot log in yet. To set a password, run "starling user password HANDLE".';
 }
@@ -54,16 +51,15 @@ export function* previewLines(preview: Preview, args: ImportFlags): Generator<st
   if (leftOut.some(({ what }) => what === skipReasons.tooLong))
     yield `A dry run assumes the default post length of ${limits.postGraphemesMax} characters for posts that are dated today. The import uses your site's.`;
   yield* ignoredLines('Would ignore', preview);
-  const dateColumn = preview.unusedDateColumn;
-  if (dateColumn && preview.posts > 0)
-    yield `The posts would be dated today. To keep their dates, add --date-column ${shellWord(dateColumn)}.`;
-  if (preview.hasPublicTweets) yield 'The tweets would be public. If they were protected or for a Circle, add --followers-only.';
+  if (preview.presumedPrivate) yield `${describePresumed(preview.presumedPrivate)} They would be followers-only, unless you add --public.`;
   yield 'Nothing was written. A dry run does not read images, and does not check which users and posts already exist.';
 }
 
 function formatTotals({ users, follows, posts }: Preview): string {
   return `${counted(users, 'user')}, ${counted(follows, 'follow')} and ${counted(posts, 'post')}`;
 }
+
+const describePresumed = (count: number): string => `The archive does not show who could read ${counted(count, 'tweet')}.`;
 
 const describeNarrowed = (count: number): string =>
   `The archive has posts for all members of a members-only site (${count.toLocaleString('en-US')}).`;

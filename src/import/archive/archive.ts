@@ -13,6 +13,7 @@ import { readOutboxArchive } from './outbox.ts';
 import type { ReadContext } from './reading.ts';
 import { isStatusOrNote, readStatuses, findUsername } from './statuses.ts';
 import { hasTweets, readTwitterArchive } from './twitter.ts';
+import { findTweetsHeader, readTweetsTable } from './tweets-table.ts';
 
 export interface ArchiveOptions {
   /** The local user to import the posts for. Overrides the archive's owner. */
@@ -20,6 +21,8 @@ export interface ArchiveOptions {
   /** The server that the files come from. */
   readonly server?: string | undefined;
   readonly followersOnly?: boolean | undefined;
+  /** The operator or the owner says that the tweets were public, unless the archive shows otherwise. */
+  readonly wasPublic?: boolean | undefined;
   /** How the follows table names users, if there is one. */
   readonly naming?: Naming | undefined;
 }
@@ -34,7 +37,7 @@ const noPosts = 'has no posts: a Twitter/X archive has them in data/tweets.js, a
 export async function openArchive(path: string, options: ArchiveOptions, reading: ReadContext): Promise<PostsArchive | undefined> {
   const root = await openFolder(path, reading.signal);
   const archives = root ? await readFolder(root, options, reading) : await readFile(path, options, reading);
-  return archives && mergeArchives(path, archives, options.followersOnly ?? false, reading.postLength);
+  return archives && mergeArchives(path, archives, options, reading.postLength);
 }
 
 async function readFolder(root: Folder, options: ArchiveOptions, reading: ReadContext): Promise<OwnedArchive[]> {
@@ -61,7 +64,10 @@ async function readFile(path: string, options: ArchiveOptions, reading: ReadCont
   const beginning = await readBeginning(path);
   if (beginning === '' && /\.js(?:on)?$/i.test(path)) throw new ImportFileError(path, undefined, 'is empty: download it again');
   const recordPath = detectRecordPath(beginning);
-  if (recordPath === undefined) return undefined;
+  if (recordPath === undefined) {
+    const layout = await findTweetsHeader(path);
+    return layout && [withOwner(await readTweetsTable(await parentFolder(path), path, layout, reading), path, options)];
+  }
   const folder = await parentFolder(path);
   const isTwitter = /^\s*window\.YTD\./.test(beginning);
   if (isTwitter || recordPath === '$.orderedItems.*') {
@@ -89,7 +95,8 @@ function withOwner(archive: Archive, path: string, { writer }: ArchiveOptions): 
   const { username, network } = archive;
   const owner = writer ?? parseUser(username && `@${username}`, 'handles');
   if (owner !== undefined) return { ...archive, owner };
-  const advice = network === 'api' ? '' : `put ${network === 'twitter' ? 'account.js' : 'actor.json'} next to it, or `;
+  const advice =
+    network === 'api' || /\.csv$/i.test(path) ? '' : `put ${network === 'twitter' ? 'account.js' : 'actor.json'} next to it, or `;
   const reason = username ? `${quote(username)} is not a valid handle here: ` : `does not identify the author of its posts: ${advice}`;
   throw new ImportFileError(path, undefined, `${reason}pass --author HANDLE`);
 }

@@ -13,6 +13,8 @@ import type { JsonRecord } from '../text/records.ts';
 export interface ArchivedPost extends Omit<ArchivePost, 'author' | 'key'> {
   /** Added to the text if the quoted post is not imported. Null if it is unknown. */
   readonly quoteUrl?: string | null;
+  /** The archive does not show who could read it. */
+  readonly lacksAudience?: true;
   /** The parts of this post that cannot be imported. */
   readonly lost?: readonly string[];
 }

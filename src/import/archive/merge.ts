@@ -10,6 +10,8 @@ import type { ArchivePost, PostsArchive } from '../posts-file.ts';
 import { ImportFileError } from '../text/import-file-error.ts';
 import { type FileUser, handleOf, quote } from '../users.ts';
 import { type Archive, type ArchivedPost, asFollowersOnly, skipReasons } from './archived-post.ts';
+import { addressOf, unknownServer } from '../people/origins.ts';
+import type { ArchiveOptions } from './archive.ts';
 import { compareIds } from '../links.ts';
 
 export interface OwnedArchive extends Archive {
@@ -21,8 +23,6 @@ export interface OwnedArchive extends Archive {
 type Owners = ReadonlyMap<string, Handle>;
 type Sources = ReadonlyMap<string, { readonly post: ArchivedPost; readonly archive: OwnedArchive }>;
 
-/** RFC 2606 reserves `.invalid`, so this never names a real person. */
-const unknownServer = 'unknown.invalid';
 /** Yield to the event loop regularly, because the node may be serving requests. */
 const postsPerTurn = 512;
 
@@ -33,14 +33,12 @@ const postsPerTurn = 512;
 export async function mergeArchives(
   path: string,
   archives: readonly OwnedArchive[],
-  followersOnly: boolean,
+  { followersOnly = false, wasPublic = false }: ArchiveOptions,
   postLength?: number,
 ): Promise<PostsArchive> {
   // Statuses by many authors are treated as seed data, like a table, and not as personal history.
   const isHistory = archives.length === 1 || archives.every(({ network }) => network !== 'api');
-  const owners = new Map(
-    archives.map(({ username = '', server = unknownServer, owner }) => [`${username.toLowerCase()}@${server}`, handleOf(owner)]),
-  );
+  const owners = new Map(archives.map(({ username = '', server, owner }) => [addressOf(username.toLowerCase(), server), handleOf(owner)]));
   const sources = indexPostsById(archives);
   const [posts, omitted]: [ArchivePost[], ArchivePost[]] = [[], []];
   const leftOut: Skipped[] = [];
@@ -50,7 +48,9 @@ export async function mergeArchives(
       if (index % postsPerTurn === 0) await nextTurn();
       // Pages that were saved from an API may overlap.
       if (original.id !== '' && sources.get(original.id)!.post !== original) continue;
-      const { lost = [], ...linked } = withCheckedLinks(followersOnly ? asFollowersOnly(original) : original, archive, sources);
+      const isPresumedPrivate = original.lacksAudience === true && !wasPublic && !followersOnly;
+      const narrowed = followersOnly || isPresumedPrivate ? asFollowersOnly(original) : original;
+      const { lost = [], ...linked } = withCheckedLinks(narrowed, archive, sources);
       const { details, images, ...rest } = linked;
       // Users who move between Starling servers keep their handles, so their mentions stay local. Followers-only posts are excluded,
       // because a mention grants access to them.
@@ -59,6 +59,7 @@ export async function mergeArchives(
         ...rest,
         author,
         key: linked.id,
+        ...(isPresumedPrivate && { isPresumedPrivate }),
         text: keepsMentions ? linked.text : qualifyMentions(linked.text, server, owners),
         ...(details && Object.keys(details).length > 0 && { details }),
         ...(images && { images: images.map((image) => ({ ...image, folder })) }),

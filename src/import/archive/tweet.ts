@@ -5,7 +5,7 @@ import type { JsonRecord } from '../text/records.ts';
 import { type ArchivedPost, getRecords, toPostImages, skipReasons, getRecord, asString, parseTimestamp } from './archived-post.ts';
 import type { LongTweets } from './long-tweets.ts';
 
-const shortLink = /https?:\/\/t\.co\/\w+/g;
+export const shortLink = /https?:\/\/t\.co\/\w+/g;
 const linkedTweet = /https:\/\/(?:mobile\.)?(?:twitter|x)\.com\/\w+\/status\/(\d+)(?:\?\S{0,200})?$/;
 /** A safety limit, far above the five edits that X allows. */
 const versionsMax = 100;

@@ -11,11 +11,15 @@ import { compareIds } from '../links.ts';
 import { LongTweets, parseNote } from './long-tweets.ts';
 import { countRecords, type ReadContext, readObject, readAllRecords } from './reading.ts';
 import { parseTweet, tweetUrl, versionsOf } from './tweet.ts';
+import { findTweetsHeader, readTweetsTable } from './tweets-table.ts';
+import { ImportFileError } from '../text/import-file-error.ts';
 
 // Each file in a Twitter/X archive is a script: `window.YTD.tweets.part0 = [ { "tweet": { … } }, … ]`. Large files continue in
 // `tweets-part1.js` and so on.
 
 const tweetsFile = 'tweets?';
+/** Twitter Circle existed between these dates. Later archives do not mark its tweets. */
+const circleEra = { from: Date.UTC(2022, 4, 1), until: Date.UTC(2023, 11, 1) };
 const notImported = {
   like: 'likes of tweets',
   'following|block|mute': 'follows, blocks and mutes, which Twitter lists without handles',
@@ -28,6 +32,12 @@ const notImported = {
  * @throws {ImportFileError}
  */
 export async function readTwitterArchive(folder: Folder, reading: ReadContext, singleFile?: string): Promise<Archive> {
+  const table = singleFile === undefined && findPartFiles(folder, tweetsFile).length === 0 && folder.file('tweets.csv');
+  if (table) {
+    const layout = await findTweetsHeader(table);
+    if (layout) return readTweetsTable(folder, table, layout, reading);
+    throw new ImportFileError(table, undefined, "lacks the columns of Twitter's archive. To import it as a table, name the file itself");
+  }
   const read = (stem: string) => readAllRecords(findPartFiles(folder, stem), '$.*', reading);
   const longTweets = new LongTweets();
   for await (const record of read('note-tweet')) longTweets.add(reading.retain(folder.path, parseNote(record)));
@@ -58,21 +68,28 @@ export async function readTwitterArchive(folder: Folder, reading: ReadContext, s
     leftOut.push({ what, count: await countRecords(findPartFiles(folder, stem), '$.*', reading) });
   const account = getRecord(await readLastRecord(read('account')), 'account');
   const profile = parseProfile(account, getRecord(await readLastRecord(read('profile')), 'profile'));
-  const locked = await isProtected(read('protected-history'));
+  const protection = await readProtection(read('protected-history'));
+  const locked = protection === 'protected';
+  const marksCircle = findPartFiles(folder, 'twitter-circle-tweet').length > 0;
+  function withAudience(post: ArchivedPost): ArchivedPost {
+    if (locked) return asFollowersOnly(post);
+    const mayBeForCircle = !marksCircle && post.time! >= circleEra.from && post.time! < circleEra.until;
+    return protection === 'public' && !mayBeForCircle ? post : { ...post, lacksAudience: true };
+  }
   leaveOutRestrictedReplies(posts);
   return {
     folder,
     network: 'twitter',
     server: 'twitter.com',
     username: asString(account['username']),
-    posts: [...posts.values()].map((post) => withLastVersions(locked ? asFollowersOnly(post) : post, lastVersions)),
+    posts: [...posts.values()].map((post) => withLastVersions(withAudience(post), lastVersions)),
     account: { ...emptyAccount, profile, ...(locked && { locked }) },
     leftOut,
   };
 }
 
 export function hasTweets(folder: Folder): boolean {
-  return findPartFiles(folder, tweetsFile).length > 0;
+  return findPartFiles(folder, tweetsFile).length > 0 || folder.names.includes('tweets.csv');
 }
 
 /** A file says what it contains in its first line, also after it has been renamed. */
@@ -97,8 +114,9 @@ async function missingParts(folder: Folder): Promise<Skipped[]> {
     .map((name) => skippedItem('files of tweets that the archive lists but lacks: unpack all its ZIP files into one folder', name));
 }
 
-async function isProtected(history: AsyncIterable<JsonRecord>): Promise<boolean> {
-  let [protectedAt, unprotectedAt] = [-1, 0];
+/** An archive has only the changes of the last six months, so most have none. */
+async function readProtection(history: AsyncIterable<JsonRecord>): Promise<'protected' | 'public' | 'unknown'> {
+  let [protectedAt, unprotectedAt] = [-1, -1];
   for await (const record of history) {
     const { action, protectedAt: at } = getRecord(record, 'protectedHistory');
     const time = Date.parse(asString(at) ?? '');
@@ -106,7 +124,8 @@ async function isProtected(history: AsyncIterable<JsonRecord>): Promise<boolean>
     if (asString(action)?.toLowerCase() === 'unprotect') unprotectedAt = Math.max(unprotectedAt, time || 0);
     else protectedAt = Math.max(protectedAt, time || Infinity);
   }
-  return protectedAt >= unprotectedAt;
+  if (Math.max(protectedAt, unprotectedAt) < 0) return 'unknown';
+  return protectedAt >= unprotectedAt ? 'protected' : 'public';
 }
 
 /** A reply to a tweet in a Circle or a Community had the same audience. */

@@ -1,10 +1,12 @@
-import { isStatusName } from '../../text/row-marks.ts';
+import { parseBoolean } from '../../text/cells.ts';
+import { isExcludingFlag, isStatusName } from '../../text/row-marks.ts';
 import { isFilled } from '../post-details.ts';
+import type { InputFile } from '../text/input-file.ts';
 import { type Layout, readRows } from '../text/layout.ts';
 import type { ChosenValues } from './chosen-values.ts';
 import { type DateOrder, detectDateOrder, isPublicationDateName } from './publication-dates.ts';
 
-/** What a whole column shows about the meaning of its cells. An empty status is ordinary only if no other row says "published". */
+/** What a whole column shows about the meaning of its cells. An empty status or flag is ordinary only if no other row says "published" or "false". */
 export type Convention = DateOrder | 'states-published';
 
 /**
@@ -12,14 +14,20 @@ export type Convention = DateOrder | 'states-published';
  * @throws {ImportFileError}
  */
 export async function readConventions(
-  path: string,
+  path: InputFile,
   layout: Layout,
   { signal, chosenValues }: { readonly signal: AbortSignal; readonly chosenValues?: ChosenValues },
 ): Promise<Map<string, Convention>> {
   const columns = (layout.header ?? []).flatMap((name, at) => {
     const detectPublished = (cell: string): Convention | undefined =>
       publishedStatus.test(cell.trim()) || (isFilled(cell) && chosenValues?.isKept(name, cell)) ? 'states-published' : undefined;
-    const detect = isStatusName(name) ? detectPublished : isPublicationDateName(name) ? detectDateOrder : undefined;
+    const detect = isStatusName(name)
+      ? detectPublished
+      : isPublicationDateName(name)
+        ? detectDateOrder
+        : isExcludingFlag(name)
+          ? detectFalse
+          : undefined;
     return detect ? { name: name.trim(), at, detect, found: new Set<Convention>() } : [];
   });
   if (columns.length === 0) return new Map();
@@ -31,3 +39,6 @@ export async function readConventions(
 }
 
 const publishedStatus = /^(?:public|publish(?:ed)?|posted|live|online|visible|active|approved|accepted|confirmed)$/i;
+
+const detectFalse = (cell: string): Convention | undefined =>
+  isFilled(cell) && parseBoolean(cell) === false ? 'states-published' : undefined;

@@ -10,7 +10,7 @@ export interface FoundArchive {
   readonly entry?: string;
 }
 
-const dataFile = /^(?:outbox\.json|actor\.json|messages\.ndjson|following_accounts\.csv|tweets?(?:-part\d+)?\.js)$/;
+const dataFile = /^(?:outbox\.json|actor\.json|messages\.ndjson|(?:following_accounts|tweets)\.csv|tweets?(?:-part\d+)?\.js)$/;
 /** Unpacking and zipping an archive again wraps it in one more folder each time. */
 const depthMax = 4;
 

@@ -20,7 +20,10 @@ const beginningBytes = 4_096;
  * @throws {ImportFileError}
  * @throws {ImportStopped}
  */
-export async function identifyUpload({ path, server, host, followersOnly }: ReaderInput, signal: AbortSignal): Promise<ImportFiles> {
+export async function identifyUpload(
+  { path, server, host, followersOnly, wasPublic }: ReaderInput,
+  signal: AbortSignal,
+): Promise<ImportFiles> {
   const root = await openFolder(path, signal);
   if (root === undefined) {
     const beginning = decodeList(await buffer(createReadStream(path, { end: beginningBytes - 1 })));
@@ -31,5 +34,5 @@ export async function identifyUpload({ path, server, host, followersOnly }: Read
   const [archive, ...others] = await findArchives(root, signal).catch(() => []);
   if (!archive || others.length > 0 || !(archive.folder.file('outbox.json') ?? hasTweets(archive.folder)))
     throw new ImportStopped('unrecognized');
-  return { posts: path, followersOnly, ...(archive.folder.file('following_accounts.csv') && { follows: path }) };
+  return { posts: path, followersOnly, wasPublic, ...(archive.folder.file('following_accounts.csv') && { follows: path }) };
 }

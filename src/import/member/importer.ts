@@ -30,7 +30,7 @@ export async function importAsMember(
   ports: Ports,
   config: Pick<Config, 'media' | 'ffmpeg' | 'storageQuotaMb'>,
 ): Promise<void> {
-  const { context, path, followersOnly, server, report } = task;
+  const { context, path, followersOnly, wasPublic, server, report } = task;
   const user = await loadOrWait(context, context.loaders.users, viewerOf(context));
   if (user === null) throw new ImportStopped('account-inactive');
   const member = { handle: user.handle, joinedAt: user.createdAt };
@@ -46,7 +46,7 @@ export async function importAsMember(
   try {
     uploader = await openUploader(ports, config, task.signal, config.storageQuotaMb);
     const { skipped, ...notices } = await runReader(
-      { path, followersOnly, server, ...member, ...site },
+      { path, followersOnly, wasPublic, server, ...member, ...site },
       createCalls(task, ports.log, throttle, uploader),
       task,
     );

@@ -8,7 +8,7 @@ import type { ImportContext } from '../context.ts';
 import { type Skipped, skippedItem } from '../skipped.ts';
 import type { ArchivePost, PostsArchive } from '../posts-file.ts';
 import { ImportFileError } from '../text/import-file-error.ts';
-import { handleOf } from '../users.ts';
+import { type FileUser, handleOf } from '../users.ts';
 import { withOwnPosts } from './own-posts.ts';
 
 export interface EarlierImports {
@@ -41,7 +41,9 @@ export async function findEarlierImports(archive: PostsArchive, context: ImportC
   function possibleIds({ author, id, time, tableKey }: ArchivePost): PostId[] {
     const handle = handleOf(author);
     const dated = importedPostId(handle, createFingerprinter()(`${handle}\n${id}`), time);
-    return tableKey === undefined ? [dated] : [dated, importedPostId(handle, tableFingerprintOf(`${handle}\n${tableKey}`))];
+    if (tableKey === undefined) return [dated];
+    const fingerprint = tableFingerprintOf(`${handle}\n${tableKey}`);
+    return [dated, importedPostId(handle, fingerprint), importedPostId(handle, fingerprint, time)];
   }
   const all = [...archive.posts, ...archive.omitted.filter(({ time }) => time !== undefined)];
   const warnings: Skipped[] = [];
@@ -63,7 +65,14 @@ export async function findEarlierImports(archive: PostsArchive, context: ImportC
   return { archive: await withOwnPosts({ ...archive, posts: all.slice(0, archive.posts.length) }, context), warnings };
 }
 
-function warningAbout({ leftOut, details }: ArchivePost, { closed, unlisted }: ExistingPost): string | undefined {
+/** The owners whose accounts need not become private, because an earlier import has decided the audience of all their tweets. */
+export function findSettledOwners({ accounts, posts }: PostsArchive): FileUser[] {
+  const needsLock = (post: ArchivePost) => !isPublicOrUnlisted(post.details) && !(post.isPresumedPrivate && post.existingId);
+  const authors = new Set(posts.filter(needsLock).map(({ author }) => author));
+  return accounts.flatMap(({ owner, locked }) => (locked || authors.has(owner) ? [] : owner));
+}
+
+function warningAbout({ leftOut, details, isPresumedPrivate }: ArchivePost, { closed, unlisted }: ExistingPost): string | undefined {
   if (closed === null) return undefined;
   if (leftOut === skipReasons.outdated) return 'outdated versions of edited tweets that an earlier import published';
   const isWider =
@@ -71,7 +80,6 @@ function warningAbout({ leftOut, details }: ArchivePost, { closed, unlisted }: E
     leftOut === skipReasons.community ||
     leftOut === skipReasons.deleted ||
     leftOut === skipReasons.direct ||
-    (!isPublicOrUnlisted(details) && !closed) ||
-    (!isPublic(details) && !unlisted);
+    (!isPresumedPrivate && ((!isPublicOrUnlisted(details) && !closed) || (!isPublic(details) && !unlisted)));
   return isWider ? 'posts that an earlier import published to a wider audience' : undefined;
 }

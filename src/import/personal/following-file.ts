@@ -20,6 +20,8 @@ export interface FollowingFile {
 /** The accounts that one person follows. */
 export interface Following {
   readonly owner: FileUser;
+  /** The server that the list comes from. */
+  readonly server: string | undefined;
   readonly handles: readonly Handle[];
   readonly followOptions: FollowOptionsByHandle;
   readonly leftOut: readonly Skipped[];
@@ -58,5 +60,6 @@ export async function readFollowing(
   const { id, preferredUsername } = await readObject(folder.file('actor.json'));
   const owner = overrides.owner ?? parseUser(asString(preferredUsername), 'handles');
   if (owner === undefined) throw new ImportFileError(file, undefined, 'does not say who follows these accounts: add --author HANDLE');
-  return { owner, ...(await readAddresses(file, 'followed accounts', overrides.server ?? parseUrl(asString(id) ?? '')?.host, reading)) };
+  const server = overrides.server ?? parseUrl(asString(id) ?? '')?.host;
+  return { owner, server, ...(await readAddresses(file, 'followed accounts', server, reading)) };
 }

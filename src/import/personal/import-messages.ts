@@ -11,16 +11,34 @@ import { plainArray, type Queryable } from '../../projections/postgres/database.
 import type { ImportContext } from '../context.ts';
 import type { ImageUploader } from '../images/intake.ts';
 import type { ArchivedMessage } from './messages-file.ts';
+import type { Handle } from '../../platform/handle.ts';
+import type { Accounts, Match } from '../people/accounts.ts';
+import { addressOf, type PersonOrigin } from '../people/origins.ts';
 import type { ItemImporter } from './item-importer.ts';
 
 const messagesPerReport = 64;
 
 /** Imports direct messages sequentially to preserve their order. It never registers a missing participant. */
-export async function importMessages(messages: readonly ArchivedMessage[], importer: ItemImporter, context: ImportContext): Promise<void> {
+export async function importMessages(
+  messages: readonly ArchivedMessage[],
+  accounts: Accounts,
+  importer: ItemImporter,
+  context: ImportContext,
+): Promise<void> {
   const database = await context.readModels?.();
   if (database === undefined) return importer.skip('messages, since this node has no database', messages.length);
   const uploader = messages.some(({ images }) => images.length > 0) ? await context.openUploader?.() : undefined;
   const reportProgress = (done: number) => context.report({ phase: 'messages', done, total: messages.length, unit: 'commands' });
+  const matches = new Map<PersonOrigin, Match>();
+  /** Call it only for recipients who have an account, whose match cannot change. */
+  async function findNamesake({ to, server }: ArchivedMessage): Promise<Handle | undefined> {
+    for (const handle of to) {
+      const origin = addressOf(handle, server);
+      if (!matches.has(origin)) matches.set(origin, await accounts.match(handle, [origin]));
+      if (matches.get(origin) === 'namesake') return handle;
+    }
+    return undefined;
+  }
   for (const [at, message] of messages.entries()) {
     context.signal.throwIfAborted();
     if (at % messagesPerReport === 0) reportProgress(at);
@@ -32,6 +50,11 @@ export async function importMessages(messages: readonly ArchivedMessage[], impor
     const skipReason = await findSkipReason(database, from, to);
     if (skipReason !== undefined) {
       importer.skip(skipReason);
+      continue;
+    }
+    const namesake = await findNamesake(message);
+    if (namesake !== undefined) {
+      importer.skipItem('messages to an account that may be a namesake: if it is the same person, add --same-users HANDLE', namesake);
       continue;
     }
     const media = await storeImages(message, from, uploader, importer);

@@ -17,6 +17,9 @@ import type { InputFile } from '../text/input-file.ts';
 import { type JsonRecord, readRecords } from '../text/records.ts';
 import { type FileUser, handleOf } from '../users.ts';
 import { normalizeAddress } from '../../text/addresses.ts';
+import { parseUrl } from '../../text/parse-url.ts';
+import { asString } from '../archive/archived-post.ts';
+import type { ImportFiles } from '../check-files.ts';
 
 // An export contains both sides of a conversation, but its owner can edit it, so only the owner's own messages are trusted. Conversations
 // are displayed in log order, so the exports of several users are merged by time.
@@ -27,6 +30,9 @@ export interface ArchivedMessage {
   readonly folder: Folder;
   readonly time: number;
   readonly from: Handle;
+  /** The sender's handle on `server`, where the recipients' handles come from too. */
+  readonly formerName: Handle;
+  readonly server: string | undefined;
   readonly to: readonly Handle[];
   readonly text: string;
   readonly details: MessageDetails;
@@ -52,7 +58,7 @@ export function looksLikeMessages(beginning: string): boolean {
  */
 export async function readMessages(
   source: string,
-  { author: writer, posts }: { readonly author?: FileUser | undefined; readonly posts?: string | undefined },
+  { author: writer, posts, server }: Pick<ImportFiles, 'author' | 'posts' | 'server'>,
   context: ReadContext,
 ): Promise<ArchivedMessages> {
   const path = basename(source) === fileName ? dirname(source) : source;
@@ -64,7 +70,7 @@ export async function readMessages(
     );
   const sent: ArchivedMessage[] = [];
   const [own, received] = [new Set<string>(), new Set<string>()];
-  for (const { folder, file, owner } of await findExports(path, writer, context.signal)) {
+  for (const { folder, file, owner, host } of await findExports(path, writer, context.signal)) {
     const from = writer === undefined ? owner : handleOf(writer);
     const fingerprintOf = createFingerprinter();
     for await (const { records, lineOf } of readRecords(file, '$')) {
@@ -77,7 +83,8 @@ export async function readMessages(
         const fingerprint = fingerprintOf(JSON.stringify([record['conversation'], message.from, message.time, message.text]));
         const id = importedPostId(`message of ${from}`, fingerprint, message.time) as string as MessageId;
         (message.from === owner ? own : received).add(context.retain(file, fingerprint.toString('base64')));
-        if (message.from === owner) sent.push({ ...context.retain(file, message), id, folder, from });
+        if (message.from === owner)
+          sent.push({ ...context.retain(file, message), id, folder, from, formerName: owner, server: server ?? host });
       }
     }
   }
@@ -97,16 +104,17 @@ async function findExports(path: string, writer: FileUser | undefined, signal: A
     throw new ImportFileError(path, undefined, `is neither a Starling export, with ${fileName} and actor.json, nor a folder of them`);
   if (exports[0]!.entry !== undefined && writer !== undefined)
     throw new ImportFileError(path, undefined, 'is a folder of exports, each with its own owner: omit --author');
-  const found: { folder: Folder; file: InputFile; owner: Handle }[] = [];
+  const found: { folder: Folder; file: InputFile; owner: Handle; host: string | undefined }[] = [];
   for (const each of exports) {
     const { folder } = each;
     const file = folder.file(fileName);
     if (file === undefined) continue;
-    const owner = handleIn((await readObject(folder.file('actor.json')))['preferredUsername']);
+    const actor = await readObject(folder.file('actor.json'));
+    const owner = handleIn(actor['preferredUsername']);
     if (owner === undefined)
       throw new ImportFileError(folder.path, undefined, 'has no actor.json with a "preferredUsername": download the export again');
     checkOwner(each, owner);
-    found.push({ folder, file, owner });
+    found.push({ folder, file, owner, host: parseUrl(asString(actor['id']) ?? '')?.host });
   }
   return found;
 }
@@ -120,7 +128,7 @@ function parseMessage({
   sensitive,
   from: sender,
   to: others,
-}: JsonRecord): Omit<ArchivedMessage, 'id' | 'folder'> | string {
+}: JsonRecord): Omit<ArchivedMessage, 'id' | 'folder' | 'formerName' | 'server'> | string {
   const time = typeof at === 'string' && /^\d{4}-.+(?:Z|[+-]\d\d:\d\d)$/.test(at) ? Date.parse(at) : NaN;
   if (!(time >= 0)) return '"at" must be a timestamp, such as "2026-01-31T12:00:00Z"';
   const from = participantIn(sender);

@@ -22,7 +22,7 @@ const accountedFor = {
   outbox:
     /^(?:(?:outbox|actor|private|featured|likes|bookmarks|votes)\.json|(?:(?:following|blocked|muted)_accounts|followers|follows|lists|bookmarks)\.csv|messages\.ndjson)$/,
   twitter:
-    /^(?:(?:note-|community-|twitter-circle-)?tweets?|tweet-headers|account|profile|manifest|protected-history|like|following|block|mute|direct-messages?(?:-group)?|article)(?:-part\d+)?\.js$/,
+    /^(?:(?:note-|community-|twitter-circle-)?tweets?|tweet-headers|account|profile|manifest|protected-history|like|following|block|mute|direct-messages?(?:-group)?|article)(?:-part\d+)?\.js$|^tweets\.csv$/,
 };
 
 /** Returns the data files of an archive that nothing reads. */

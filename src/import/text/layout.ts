@@ -1,3 +1,4 @@
+import type { InputFile } from './input-file.ts';
 import { readBeginning } from './lines.ts';
 import { readRecordHeader, readRecordRows } from './record-rows.ts';
 import { type RecordPath, detectRecordPath } from './records.ts';
@@ -18,7 +19,7 @@ export interface Layout {
 }
 
 /** @throws {ImportFileError} */
-export function readRows(file: string, { separator, records, header }: Layout): AsyncGenerator<RowBatch> {
+export function readRows(file: InputFile, { separator, records, header }: Layout): AsyncGenerator<RowBatch> {
   return records === undefined ? readCells(file, separator) : readRecordRows(file, records, header!);
 }
 

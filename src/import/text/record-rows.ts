@@ -1,5 +1,6 @@
 import { isRecord } from '../../platform/json.ts';
 import { findAddressMark, findGeneralMark, findMark } from '../../text/row-marks.ts';
+import type { InputFile } from './input-file.ts';
 import { type JsonRecord, type RecordPath, readRecords } from './records.ts';
 import type { Row, RowBatch } from './rows.ts';
 
@@ -21,7 +22,7 @@ export async function readRecordHeader(file: string, path: RecordPath): Promise<
 }
 
 /** @throws {ImportFileError} */
-export async function* readRecordRows(file: string, path: RecordPath, header: Row): AsyncGenerator<RowBatch> {
+export async function* readRecordRows(file: InputFile, path: RecordPath, header: Row): AsyncGenerator<RowBatch> {
   for await (const { records, lineOf } of readRecords(file, path)) {
     const rows = records.map((record) => {
       const cells = flattenRecord(record);

@@ -59,6 +59,14 @@ const parameters = {
   messages: optional(pathArg),
   server: optional(hostArg),
   followersOnly: booleanArg,
+  wasPublic: booleanArg,
+  sameUsers: optional((value, name) =>
+    value === 'all'
+      ? value
+      : textArg(value, name)
+          .split(',')
+          .map((handle) => handleArg(handle.trim(), name)),
+  ),
   dateColumn: optional(textArg),
   ignoreColumns: optional((value, name) =>
     textArg(value, name)

@@ -31,7 +31,7 @@ beforeAll(async () => {
 afterAll(() => system?.stop());
 
 const importAs = async (author: string | undefined, files: Files, more = {}) =>
-  runImport(system, { posts: await writeFiles(files), author, ...more });
+  runImport(system, { posts: await writeFiles(files), author, wasPublic: true, ...more });
 const reason = (what: string, count = 1) => ({ what: expect.stringContaining(what), count });
 const textsOf = async (handle: string) => (await postsOn(ben, handle)).map(({ text }: { text: string }) => text);
 const userOf = async (handle: string, fields: string) => (await ben.ask(`{ user(handle: "${handle}") { ${fields} } }`)).user;
@@ -68,7 +68,7 @@ describe('audiences', () => {
       'protected-history.js': twitterFile(protection('Protect', 1), protection('Unprotect', 2)),
     });
     expect(await textsOf('circle')).toEqual(['hello']);
-    expect(summary).toMatchObject({ leftOut: [reason('Circle', 2)], hasPublicTweets: true });
+    expect(summary).toMatchObject({ leftOut: [reason('Circle', 2)] });
   });
 
   test.each([
@@ -273,7 +273,7 @@ describe('ZIP files and folders', () => {
       'shy/outbox.json': outbox('shy', { content: 'psst', inReplyTo: parent, to: 'https://social.example/users/shy/followers' }),
       'thief/outbox.json': outbox('thief', { content: 'mine', id: parent }),
     });
-    expect(await runImport(system, { posts })).toMatchObject({ posts: 2 });
+    expect(await runImport(system, { posts, sameUsers: 'thief' })).toMatchObject({ posts: 2 });
     expect(await postsOn(thief, 'shy')).toEqual([]);
   });
 });

@@ -16,7 +16,10 @@ afterAll(() => system?.stop());
 /** Writes files with these contents and imports them into the running system. */
 async function importFiles(
   files: Readonly<Record<string, string>>,
-  { report = () => undefined, ...others }: { report?: (progress: Progress) => void; author?: string } = {},
+  {
+    report = () => undefined,
+    ...others
+  }: { report?: (progress: Progress) => void; author?: string; sameUsers?: string; wasPublic?: boolean } = {},
 ) {
   const folder = await tempDir('import');
   const paths: Record<string, string> = {};
@@ -74,7 +77,7 @@ test('skips and lists inactive accounts, and imports everyone else', async () =>
     { handle: 'away', absence: 'suspended' },
     { handle: 'gone', absence: 'deleted' },
   ];
-  expect(await importFiles(files)).toMatchObject({ ...summary, absent, knownUsers: 1, repeated: 0 });
+  expect(await importFiles(files, { sameUsers: 'here,away' })).toMatchObject({ ...summary, absent, knownUsers: 1, repeated: 0 });
   await system.caughtUp();
   const posts = '{ user(handle: "new") { followerCount posts(first: 9) { edges { node { text likeCount inReplyTo { text } } } } } }';
   expect((await gql(url, posts)).user).toEqual({
@@ -86,10 +89,17 @@ test('skips and lists inactive accounts, and imports everyone else', async () =>
       ],
     },
   });
-  expect(await importFiles(files)).toMatchObject({ ...summary, absent, knownUsers: 2, repeated: 7 });
+  expect(await importFiles(files, { sameUsers: 'here,away' })).toMatchObject({ ...summary, absent, knownUsers: 2, repeated: 7 });
 
   await system.runOperation({ job: 'restore-user', arguments: { handle: 'away' } }, context);
-  expect(await importFiles(files)).toMatchObject({ users: 3, follows: 4, posts: 4, reactions: 3, absent: absent.slice(1), repeated: 7 });
+  expect(await importFiles(files, { sameUsers: 'here,away' })).toMatchObject({
+    users: 3,
+    follows: 4,
+    posts: 4,
+    reactions: 3,
+    absent: absent.slice(1),
+    repeated: 7,
+  });
 });
 
 test('archived posts keep their dates and threads, and a newer archive adds only new posts', async () => {
@@ -102,7 +112,7 @@ test('archived posts keep their dates and threads, and a newer archive adds only
     },
   });
   const importTweets = (tweets: object[]) =>
-    importFiles({ posts: `window.YTD.tweets.part0 = ${JSON.stringify(tweets)}` }, { author: 'Archivist' });
+    importFiles({ posts: `window.YTD.tweets.part0 = ${JSON.stringify(tweets)}` }, { author: 'Archivist', wasPublic: true });
   expect(await importTweets([tweet(2, 'and on', 1), tweet(1, 'setting up')])).toMatchObject({ users: 1, posts: 2, repeated: 0 });
   expect(await importTweets([tweet(3, 'now'), tweet(2, 'and on (edited)', 1), tweet(1, 'setting up')])).toMatchObject({
     posts: 3,

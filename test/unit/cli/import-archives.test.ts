@@ -13,7 +13,7 @@ async function read(files: Readonly<Record<string, unknown>>, author?: string) {
     await writeFile(join(folder, name), typeof content === 'string' ? content : JSON.stringify(content));
   const posts = join(folder, Object.keys(files)[0]!);
   const context = { signal: new AbortController().signal, count: () => undefined };
-  const checked = await checkFiles({ posts, author: author as FileUser | undefined }, context);
+  const checked = await checkFiles({ posts, author: author as FileUser | undefined, wasPublic: true }, context);
   const found: unknown[] = [];
   for await (const batch of readPosts(checked.posts!))
     for (const { author: by, time, text, replyTo, details } of batch)

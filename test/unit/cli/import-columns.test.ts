@@ -30,15 +30,27 @@ p4,ben,RT private,2019-03-07T10:00:00Z,false,,,p1
 
 describe('a table of posts', () => {
   test('loses its private and deleted rows and their reposts, and names the columns that are ignored', async () => {
-    const { posts, ignored, leftOut, newcomers } = await check({ 'posts.csv': reviews });
-    expect(posts).toEqual([{ id: 'p3', author: 'maria', text: 'public' }]);
+    const { posts, ignored, leftOut, newcomers } = await check({ 'posts.csv': reviews }, { dateColumn: 'none' });
+    expect(posts.map(({ id, author, text, time }) => [id, author, text, time])).toEqual([['p3', 'maria', 'public', undefined]]);
     expect([ignored, leftOut.map(({ item }) => item), newcomers]).toEqual([['created_at', 'data'], ['p1', 'p2', 'p4'], ['maria']]);
   });
 
-  test('keeps its dates on request', async () => {
-    const { posts, ignored } = await check({ 'posts.csv': reviews }, { dateColumn: 'Created At' });
+  test.for([undefined, 'Created At'])('keeps its dates, with the date column %s', async (dateColumn) => {
+    const { posts, ignored } = await check({ 'posts.csv': reviews }, { dateColumn });
     expect([posts[0]!.time, ignored]).toEqual([Date.UTC(2019, 2, 6, 10), ['data']]);
     await expect(check({ 'posts.csv': reviews }, { dateColumn: 'when' })).rejects.toThrow('has no column "when"');
+  });
+
+  test('stops at a date that it cannot read, and names the ways forward', async () => {
+    await expect(check({ 'posts.csv': 'author,text,date\nada,one,03/04/2019\n' })).rejects.toThrow(
+      /:2: "03\/04\/2019" is not a date.*--date-column none/,
+    );
+  });
+
+  test.for(['is_private', 'protected', 'deleted'])('stops at an empty %s beside true and false', async (column) => {
+    const files = { 'posts.csv': `author,text,${column}\nada,one,true\nben,two,false\ncy,three,\n` };
+    await expect(check(files)).rejects.toThrow(`--keep-values "${column}="`);
+    expect((await check(files, parseImportArguments({ keepValues: `${column}=` }))).texts).toContain('three');
   });
 
   test('stops at an unclear mark, unless its column is to be ignored', async () => {
@@ -124,13 +136,9 @@ describe('a table of posts', () => {
     expect(posts.map(({ id }) => id)).toEqual(['4', '6', '7', '9']);
   });
 
-  test('offers the dates of a column that also marks rows, and skips what is unpublished or scheduled', async () => {
+  test('takes its dates from a column that also marks rows, and skips what is unpublished or scheduled', async () => {
     const files = { 'posts.csv': 'author,text,published_at\nada,one,2019-03-04\nada,draft,\nada,scheduled,2999-01-01\n' };
-    const request = { posts: join(await writeFolder(files), 'posts.csv') };
-    const preview = await previewImport(request, { signal: new AbortController().signal, count: () => undefined });
-    expect([...previewLines(preview, {})].join()).toMatch(/and 1 post\..*To keep their dates, add --date-column published_at/);
-    const dated = await check(files, { dateColumn: 'published_at' });
-    expect(dated).toMatchObject({ posts: [{ time: Date.UTC(2019, 2, 4) }], unusedDateColumn: undefined });
+    expect((await check(files)).posts).toMatchObject([{ time: Date.UTC(2019, 2, 4) }]);
   });
 
   test('has marks and other fields that only a late JSON record contains', async () => {
@@ -228,7 +236,7 @@ test('reads only dates that are unambiguous and past', () => {
 
 describe('a file with a private row', () => {
   const read = (content: string, options: Record<string, string> = {}) =>
-    check({ 'follows.csv': 'ann,cho\n', 'posts.txt': content }, parseImportArguments(options));
+    check({ 'follows.csv': 'ann,cho\n', 'posts.txt': content }, parseImportArguments({ dateColumn: 'none', ...options }));
   const rows = '1,ann,First light,false\n2,ben,Taken down,false,2020-01-01\n3,cho,For my eyes only,true\n';
   const table = `id,author,text,is_private,deleted_at\n${rows}`;
   const record = '{"text":"For my eyes only","private":true}\n';
@@ -365,7 +373,7 @@ test.for<[string, string, string[]]>([
   ['a space before a flag', 'text,private,likes\nOne,no,1\nTwo, no,7\n', ['One', 'Two']],
   ['a single inch mark', 'id\ttext\n1\tA 27" screen\n2\t"Two\nlines"\n', ['A 27" screen', 'Two\nlines']],
   ['a count after a number', 'text,likes,private,shares\nBest of 2020,150,0,1\n', ['Best of 2020']],
-  ['a column that holds rows back', 'text,Don’t publish yet\nOne,\nTwo,FALSE\nSecret,TRUE\n', ['One', 'Two']],
+  ['a column that holds rows back', 'text,Don’t publish yet\nOne,\nTwo,\nSecret,TRUE\n', ['One', 'Two']],
   ['an HTML entity', 'One\nAt AT&amp;T\n', ['One', 'At AT&amp;T']],
   ['spaces between its cells', '"lang" "text"\n"en" "Good day\nto you"\n', ['Good day\nto you']],
   ['a quoted list of words', 'One\n"public,private,draft"\n', ['One', 'public,private,draft']],
@@ -397,7 +405,8 @@ describe('a date of publication', () => {
   test('has its day and month in the same order as the rest of its column', async ({ onTestFinished }) => {
     const clock = vi.spyOn(systemClock, 'now').mockReturnValue(now);
     onTestFinished(() => clock.mockRestore());
-    const read = (other: string) => check({ 'posts.csv': `author,text,published_at\nann,One,03/11/2024\nann,Two,${other}\n` });
+    const read = (other: string) =>
+      check({ 'posts.csv': `author,text,published_at\nann,One,03/11/2024\nann,Two,${other}\n` }, { dateColumn: 'none' });
     expect((await read('03/25/2024')).texts).toEqual(['One', 'Two']);
     expect((await read('25/03/2024')).texts).toEqual(['Two']);
   });
@@ -414,7 +423,7 @@ describe('a text that is too long', () => {
   };
 
   test('is skipped and reported, and still keeps its replies private', async () => {
-    const { texts, leftOut } = await check(files);
+    const { texts, leftOut } = await check(files, { dateColumn: 'none' });
     expect(texts).toEqual(['Short']);
     expect(leftOut.map(({ item, what }) => `${item}: ${what}`)).toEqual([
       '1: posts that are too long',

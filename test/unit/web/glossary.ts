@@ -17,7 +17,7 @@ export const glossary: Readonly<Record<Language, readonly Term[]>> = {
   en: [
     { use: 'admin', insteadOf: /\boperator|administrator/i },
     { use: 'username', insteadOf: /\b(your|their|a|this) handle\b|user name/i },
-    { use: 'post', insteadOf: /\b(tweet|toot)s?\b/i, except: ['import.followersHint'] },
+    { use: 'post', insteadOf: /\b(tweet|toot)s?\b/i },
     { use: 'repost', insteadOf: /\b(retweet|boost|reblog)/i },
     { use: 'log in', insteadOf: /\bsign(ed)? (in|out)\b/i },
     { use: 'email', insteadOf: /e-mail/i },
@@ -70,7 +70,7 @@ export const glossary: Readonly<Record<Language, readonly Term[]>> = {
   ar: [
     // A channel's manager is مدير, and a moderator is مشرف.
     { use: 'مسؤول', insteadOf: /مشغّ?ل|مدير/, translating: /^(?!.*manager).*\badmins?\b/i },
-    { use: 'منشور', insteadOf: /تدوين|تغريد/, except: ['import.followersHint'] },
+    { use: 'منشور', insteadOf: /تدوين|تغريد/ },
     { use: 'وسم', insteadOf: /هاشتا/ },
     { use: 'كلمة المرور', insteadOf: /كلمة (ال)?سر/ },
     { use: 'خادم', insteadOf: /خادوم|سيرفر/ },

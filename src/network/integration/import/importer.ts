@@ -31,6 +31,8 @@ export interface ImportReport {
 export interface ImportOptions {
   /** Makes the account private and every imported post followers-only. */
   readonly followersOnly: boolean;
+  /** Tweets are public unless their archive shows otherwise. */
+  readonly wasPublic: boolean;
   /** The host that a follow list comes from. An archive names its own. */
   readonly server: string | undefined;
 }

@@ -72,9 +72,14 @@ function parseInput({ bytes, visibility, server }: Omit<ImportInput, 'body'>): I
   if (bytes === 0) throw badUserInput(serverMessage('error.importDamaged'));
   if (bytes > limits.ownImportBytesMax)
     throw badUserInput(serverMessage('error.importTooLarge', { max: limits.ownImportBytesMax / 1024 ** 3 }));
-  // There is no default, because a Twitter/X archive does not always show that its tweets were protected.
-  if (visibility !== 'original' && visibility !== 'followers') throw badUserInput('"visibility" must be "original" or "followers".');
-  return { followersOnly: visibility === 'followers', server: server === undefined ? undefined : parseServer(server) };
+  // There is no default, because the choice is permanent.
+  if (visibility !== 'original' && visibility !== 'public' && visibility !== 'followers')
+    throw badUserInput('"visibility" must be "original", "public" or "followers".');
+  return {
+    followersOnly: visibility === 'followers',
+    wasPublic: visibility === 'public',
+    server: server === undefined ? undefined : parseServer(server),
+  };
 }
 
 /** Also accepts a URL or an address such as `@ada@example.org`. */

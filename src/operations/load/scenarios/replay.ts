@@ -9,7 +9,7 @@ export async function createReplay(files: { readonly follows: string; readonly p
   const network = await openFollows(files.follows);
   const followed = await readNetwork(network, users);
   const texts: string[] = [];
-  const posts = await openPosts(files.posts, {}, { naming: network.naming, users: [] });
+  const posts = await openPosts(files.posts, { dateColumn: 'none' }, { naming: network.naming, users: [] });
   for await (const batch of readPosts(posts)) for (const { text } of batch) texts.push(text);
   return {
     async begin(user) {

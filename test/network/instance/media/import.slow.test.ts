@@ -19,7 +19,7 @@ afterAll(() => system?.stop());
 const photo = sample('location.jpg');
 const quiet: OperationContext = { signal: new AbortController().signal, report: () => undefined };
 const run = (posts: string, author: string, context = quiet) =>
-  system.runOperation({ job: 'import', arguments: { posts, author } }, context);
+  system.runOperation({ job: 'import', arguments: { posts, author, wasPublic: true } }, context);
 const storedFiles = async () => (await readdir(system.node.directory.inside('media'), { recursive: true })).toSorted();
 const leftOut = (what: string, count: number) => ({ what: expect.stringContaining(what), count });
 

@@ -23,7 +23,8 @@ beforeAll(async () => {
 afterAll(() => Promise.all([source?.stop(), target?.stop(), pushService?.close()]));
 
 const quiet = { signal: new AbortController().signal, report: () => undefined };
-const run = (files: Record<string, string>) => target.runOperation({ job: 'import', arguments: files }, quiet) as Promise<ImportSummary>;
+const run = (files: Record<string, string>) =>
+  target.runOperation({ job: 'import', arguments: { sameUsers: 'all', ...files } }, quiet) as Promise<ImportSummary>;
 const filesIn = (folder: string) => ({ posts: join(folder, 'outbox.json'), follows: join(folder, 'follows.csv') });
 const leftOut = (what: string, count: number) => ({ what: expect.stringContaining(what), count });
 const mutate = async (user: UserClient, mutation: string, input = '') => expect(await user.act(mutation, input)).toBeUndefined();

@@ -147,7 +147,7 @@ describe('formats', () => {
     expect((await owner.run(bytes)).imported).toEqual({});
     const path = join(folder.path, 'regretful.zip');
     await writeFile(path, bytes);
-    expect(await runImport(system, { posts: path, follows: path, messages: path })).not.toHaveProperty('added');
+    expect(await runImport(system, { posts: path, follows: path, messages: path, sameUsers: 'all' })).not.toHaveProperty('added');
     expect(await postsOn(foe, 'regretful')).toEqual([{ text: 'Pinned' }]);
     expect(await friend.ask('{ viewer { followerCount } }')).toEqual({ viewer: { followerCount: 0 } });
   });

@@ -48,6 +48,7 @@ function ServerField() {
 
 const audiences = [
   ['original', t('import.original'), t('import.originalHint')],
+  ['public', t('import.public'), t('import.publicHint')],
   ['followers', t('posts.followersOnly'), t('import.followersHint')],
 ] as const;
 

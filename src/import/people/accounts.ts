@@ -1,0 +1,65 @@
+import { hash } from 'node:crypto';
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { type CommandId, userIdOf, userStreamOf } from '../../events/ids.ts';
+import type { Handle } from '../../platform/handle.ts';
+import { createCommandIds } from '../authors.ts';
+import type { ImportFiles } from '../check-files.ts';
+import type { ImportContext } from '../context.ts';
+import { type FileUser, handleOf } from '../users.ts';
+import { type PersonOrigin, tableOrigin } from './origins.ts';
+
+// The same username here and in a file does not make the same person. An import records an account's origin in the id of a command, which the
+// log keeps forever. An existing account matches a person only if it has their origin, or if the operator names it.
+
+/** `named`: only the operator's word connects the account with the person. `namesake`: nothing does. */
+export type Match = 'absent' | 'same' | 'named' | 'namesake' | 'deleted';
+
+export interface Accounts {
+  /** The id of the command that gives an account this origin. */
+  commandIdOf(handle: Handle, origin: PersonOrigin): CommandId;
+  match(handle: Handle, origins: readonly PersonOrigin[]): Promise<Match>;
+  /** Leaves out the users who have no account. */
+  matchAll(users: readonly FileUser[], originsOf: (user: FileUser) => readonly PersonOrigin[]): Promise<Map<FileUser, Match>>;
+}
+
+const concurrentReads = 64;
+
+export function createAccounts(context: ImportContext, { author, sameUsers = [] }: ImportFiles): Accounts {
+  const { log, namespace, signal } = context;
+  const idOf = createCommandIds(namespace);
+  const named = new Set([author ?? [], sameUsers === 'all' ? [] : sameUsers].flat().map(handleOf));
+  // An address is personal data, which a command id must not contain.
+  const commandIdOf: Accounts['commandIdOf'] = (handle, origin) =>
+    idOf('register', handle, ...(origin === tableOrigin ? [] : [hash('sha256', `${namespace} ${origin}`, 'base64url').slice(0, 22)]));
+
+  async function match(handle: Handle, origins: readonly PersonOrigin[]): Promise<Match> {
+    let found: Match = 'absent';
+    for await (const commits of log?.read(userStreamOf(userIdOf(handle, namespace))) ?? []) {
+      const ids = origins.map((origin) => commandIdOf(handle, origin));
+      for (const { metadata, events } of commits) {
+        if (metadata && ids.includes(metadata.commandId)) return 'same';
+        if (events.some(({ type }) => type === 'AccountDeleted')) return 'deleted';
+        if (events[0].type === 'UserRegistered') found = sameUsers === 'all' || named.has(handle) ? 'named' : 'namesake';
+      }
+    }
+    return found;
+  }
+
+  return {
+    commandIdOf,
+    match,
+    async matchAll(users, originsOf) {
+      const matches = new Map<FileUser, Match>();
+      for (let done = 0; done < users.length; done += concurrentReads) {
+        signal.throwIfAborted();
+        context.report({ phase: 'checking the users', done, total: users.length, unit: 'rows' });
+        const some = users.slice(done, done + concurrentReads);
+        const found = await Promise.all(some.map((user) => match(handleOf(user), originsOf(user))));
+        for (const [at, user] of some.entries()) if (found[at] !== 'absent') matches.set(user, found[at]!);
+        // The embedded log needs no I/O, and the node may be serving requests.
+        await nextTurn();
+      }
+      return matches;
+    },
+  };
+}

@@ -1,0 +1,28 @@
+import type { Handle } from '../../platform/handle.ts';
+import type { CheckedFiles } from '../check-files.ts';
+import { type FileUser, handleOf } from '../users.ts';
+
+/** Who a person in the files is: their address on the server that an archive comes from, or `tableOrigin`. */
+export type PersonOrigin = string;
+
+/** A table knows people only by name, so all tables share one origin. */
+export const tableOrigin: PersonOrigin = 'table';
+
+/** RFC 2606 reserves `.invalid`, so this never names a real person. */
+export const unknownServer = 'unknown.invalid';
+
+export const addressOf = (name: string, server: string | undefined): PersonOrigin => `${name}@${server ?? unknownServer}`;
+
+/** Returns the origins that the files give a user. An account that the import creates gets all of them. */
+export function createOrigins({ posts, following, messages, userIndex }: CheckedFiles): (user: FileUser) => readonly PersonOrigin[] {
+  const addresses = new Map<Handle, PersonOrigin>(messages.map(({ from, formerName, server }) => [from, addressOf(formerName, server)]));
+  if (following) addresses.set(handleOf(following.owner), addressOf(handleOf(following.owner), following.server));
+  for (const { owner, formerName, server } of posts?.format === 'archive' ? posts.accounts : [])
+    addresses.set(handleOf(owner), addressOf(formerName ?? handleOf(owner), formerName && server));
+  const onlyInTable = [tableOrigin];
+  return (user) => {
+    const address = addresses.get(handleOf(user));
+    if (address === undefined) return onlyInTable;
+    return userIndex.has(user) ? [tableOrigin, address] : [address];
+  };
+}

@@ -1,0 +1,163 @@
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { outbox, postsOn, runImport, tweet, twitterFile, writeFiles, writeFolder, zipped, type Files } from '../../support/archives.ts';
+import { readAll } from '../../support/whole-log.ts';
+import { signUp, type UserClient } from '../../support/user-client.ts';
+import { startWholeSystem, type WholeSystem } from '../../support/whole-system.ts';
+
+let system: WholeSystem;
+/** A member who has nothing to do with the `ben` of the files. */
+let ben: UserClient;
+beforeAll(async () => {
+  system = await startWholeSystem();
+  [ben] = await signUp(system.urls[0], 'ben');
+});
+afterAll(() => system?.stop());
+
+async function importFile(name: string, content: string | Buffer, options: object = {}) {
+  const summary = await runImport(system, { posts: await writeFiles({ [name]: content }), ...options });
+  await system.caughtUp();
+  return summary;
+}
+
+const commitCount = async () => (await readAll(system.node.log)).length;
+
+/** A Starling export with one message to each recipient. */
+function exportOf(handle: string, server: string, ...recipients: string[]): Files {
+  const id = `https://${server}/users/${handle}`;
+  const messages = recipients.map((to) => ({
+    conversation: to,
+    at: '2024-01-01T10:00:00Z',
+    from: handle,
+    to: [to],
+    text: `For ${to} alone`,
+  }));
+  return {
+    'actor.json': JSON.stringify({ id, preferredUsername: handle }),
+    'private.json': '{}',
+    'outbox.json': outbox(handle, { content: `From ${server}`, id: `${id}/1` }),
+    'messages.ndjson': messages.map((message) => JSON.stringify(message)).join('\n'),
+  };
+}
+
+async function importExport(files: Files, options: object = {}) {
+  const folder = await writeFolder(files);
+  return runImport(system, { posts: folder, messages: folder, ...options });
+}
+
+describe('an existing account with the same username', () => {
+  test('gets no direct message, unless it came from the same site or the operator names it', async () => {
+    await importExport(exportOf('cleo', 'old.example'));
+    await importExport(exportOf('dora', 'other.example'));
+    const ada = exportOf('ada', 'old.example', 'ben', 'cleo', 'dora');
+    const { added, examples = {} } = await importExport(ada);
+    expect([added?.message, Object.values(examples).flat().toSorted()]).toEqual([1, ['ben', 'dora']]);
+    expect(JSON.stringify(await readAll(system.node.log)).match(/For \w+ alone/g)).toEqual(['For cleo alone']);
+    expect((await importExport(ada, { sameUsers: 'ben' })).added).toEqual({ message: 1 });
+  });
+
+  test('is remembered as the owner of an archive once the operator has named it', async () => {
+    await signUp(system.urls[0], 'emil');
+    await importExport(exportOf('emil', 'old.example'), { author: 'emil' });
+    expect((await importExport(exportOf('fay', 'old.example', 'emil'))).added).toMatchObject({ message: 1 });
+    expect(await importExport(exportOf('emil', 'old.example'))).toMatchObject({ repeated: 1 });
+  });
+
+  test('stops an archive, messages, a table and follows before anything is written', async () => {
+    await importExport(exportOf('gus', 'old.example'));
+    const before = await commitCount();
+    const refused = [
+      () => importExport(exportOf('ben', 'old.example')),
+      () => importExport(exportOf('ben', 'old.example', 'gus'), { posts: undefined }),
+      () => importFile('posts.csv', 'author,text\nnewcomer,Hello\nben,Hello\n'),
+      async () => runImport(system, { follows: await writeFiles({ 'follows.csv': 'newcomer,ben\n' }) }),
+    ];
+    for (const attempt of refused) await expect(attempt()).rejects.toThrow('add --same-users ben.');
+    await expect(importExport(exportOf('gus', 'other.example'))).rejects.toThrow('add --same-users gus.');
+    await expect(importFile('posts.csv', 'author,text\ngus,Hello\n')).rejects.toThrow('add --same-users gus.');
+    expect(await commitCount()).toBe(before);
+  });
+
+  test('is never drawn as an author, and naming it for one table does not open it to the next', async () => {
+    const follows = await writeFiles({ 'follows.csv': 'hal,ben\nivy,ben\nben,hal\n' });
+    const lines = Array.from({ length: 30 }, (_, at) => `Anonymous ${at}`).join('\n');
+    await importFile('posts.txt', lines, { follows, sameUsers: 'all' });
+    expect([await postsOn(ben, 'ben'), (await postsOn(ben, 'hal')).length]).toEqual([[], 30]);
+    await expect(runImport(system, { follows })).rejects.toThrow('add --same-users ben.');
+  });
+
+  test("cannot read a table's followers-only post that mentions the name", async () => {
+    await importFile('posts.csv', 'author,text,visibility\njon,Psst @ben and @kim,followers\nkim,Hello,public\n');
+    expect(await postsOn(ben, 'jon')).toEqual([]);
+    expect(JSON.stringify(await readAll(system.node.log))).toContain('"mentions":["kim"]');
+  });
+});
+
+describe('tweets', () => {
+  const history = (action: string) => twitterFile({ protectedHistory: { action, protectedAt: '2024-01-01T00:00:00Z' } });
+  const old = { created_at: 'Thu Apr 02 10:00:00 +0000 2009' };
+  const tweets = twitterFile(tweet(1, 'Early', old), tweet(2, 'Perhaps for a Circle'));
+
+  test.for<[string, string, Files, boolean, string[]]>([
+    ['without a history of protection are followers-only', 'lea', {}, false, []],
+    ['are public if the operator says so', 'max', {}, true, ['Early', 'Perhaps for a Circle']],
+    [
+      'of a public account are public, unless they may have been for a Circle',
+      'ned',
+      { 'protected-history.js': history('Unprotect') },
+      false,
+      ['Early'],
+    ],
+    ['of a protected account stay followers-only', 'ola', { 'protected-history.js': history('Protect') }, true, []],
+  ])('%s', async ([, author, more, wasPublic, readable]) => {
+    await runImport(system, { posts: await writeFolder({ 'tweets.js': tweets, ...more }), author, wasPublic });
+    await system.caughtUp();
+    expect((await postsOn(ben, author)).map(({ text }: { text: string }) => text)).toEqual(readable);
+  });
+
+  test('that were imported as public leave the account public if a later run omits the option', async () => {
+    await importFile('tweets.js', tweets, { author: 'pia', wasPublic: true });
+    const summary = await importFile('tweets.js', tweets, { author: 'pia' });
+    expect([summary.locked, summary.presumedPrivate, summary.repeated]).toEqual([undefined, undefined, 2]);
+  });
+
+  const table = `tweet_id,in_reply_to_status_id,in_reply_to_user_id,timestamp,source,text,retweeted_status_id,expanded_urls
+12,,,2015-03-05 10:00:00 +0000,web,RT @cy: Lighthouse photos,7,
+11,,,2015-03-04 10:00:00 +0000,web,@ben my new address is in the letter http://t.co/abc123,,http://example.org/map
+`;
+  const imported = [
+    { text: '@ben@twitter.com my new address is in the letter http://example.org/map', createdAt: '2015-03-04T10:00:00.000Z' },
+  ];
+
+  test.for<[string, string, string, object]>([
+    ['as Twitter wrote it', 'pam', table, {}],
+    ['with --followers-only', 'quin', table, { followersOnly: true }],
+    ['with a title, semicolons and capitals', 'rex', `My tweets\n\n${table.replaceAll(',', ';').replace('tweet_id', 'Tweet ID')}`, {}],
+    [
+      'with an added visibility',
+      'sue',
+      table.replace('\n', ',visibility\n').replaceAll(/(7,|map)\n/g, '$1,followers\n'),
+      { dateColumn: 'timestamp', wasPublic: true },
+    ],
+  ])('in tweets.csv %s are read like those in tweets.js', async ([, author, content, options]) => {
+    const [owner] = await signUp(system.urls[0], author);
+    expect(await importFile('tweets.csv', content, { author, ...options })).toMatchObject({ leftOut: [{ what: 'reposts', count: 1 }] });
+    expect([await postsOn(owner, author, 'text createdAt'), await postsOn(ben, author)]).toEqual([imported, []]);
+  });
+
+  test('in the ZIP of an older archive are found, and not doubled after an import as a table', async () => {
+    await importFile('tweets.csv', table, { author: 'tom', postsFormat: 'table' });
+    const posts = join(await writeFolder({ 'old.zip': await zipped({ 'tweets.csv': table, 'index.html': '' }) }), 'old.zip');
+    expect(await runImport(system, { posts, author: 'tom' })).toMatchObject({ posts: 1, repeated: 1, warnings: [{ count: 1 }] });
+  });
+});
+
+test.for([
+  ['uma', undefined, 'none', 2019],
+  ['vic', 'none', undefined, new Date().getUTCFullYear()],
+] as const)('a table of %s with the date column %s is not doubled by a run with %s', async ([author, first, second, year]) => {
+  const table = `author,text,created_at\n${author},Hello,2019-03-04\n`;
+  await importFile('posts.csv', table, { dateColumn: first });
+  expect(await importFile('posts.csv', table, { dateColumn: second })).toMatchObject({ repeated: 1 });
+  expect(await postsOn(ben, author, 'createdAt')).toEqual([{ createdAt: expect.stringMatching(`^${year}-`) }]);
+});
