@@ -25,5 +25,5 @@ export function addressRecording({ users, originsOf, existing }: UsersPlan, acco
     clientChose: true,
     command: { type: 'UpdateProfile' },
   });
-  return { users: users.filter(lacksAddress), toCommand };
+  return { users: [...new Set([...users.filter(lacksAddress), ...[...existing.keys()].filter(lacksAddress)])], toCommand };
 }

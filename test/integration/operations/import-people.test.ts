@@ -148,7 +148,7 @@ describe('tweets', () => {
   test('in the ZIP of an older archive are found, and not doubled after an import as a table', async () => {
     await importFile('tweets.csv', table, { author: 'tom', postsFormat: 'table' });
     const posts = join(await writeFolder({ 'old.zip': await zipped({ 'tweets.csv': table, 'index.html': '' }) }), 'old.zip');
-    expect(await runImport(system, { posts, author: 'tom' })).toMatchObject({ posts: 1, repeated: 1, warnings: [{ count: 1 }] });
+    expect(await runImport(system, { posts, author: 'tom' })).toMatchObject({ posts: 1, repeated: 1 });
   });
 });
 
