@@ -8,21 +8,18 @@ import { readBeginning } from '../text/lines.ts';
 import { readRecords, detectRecordPath } from '../text/records.ts';
 import { type FileUser, handleOf, type Naming, parseUser, quote } from '../users.ts';
 import type { Archive } from './archived-post.ts';
-import { mergeArchives, type OwnedArchive } from './merge.ts';
+import { type AudienceOptions, mergeArchives, type OwnedArchive } from './merge.ts';
 import { readOutboxArchive } from './outbox.ts';
 import type { ReadContext } from './reading.ts';
 import { isStatusOrNote, readStatuses, findUsername } from './statuses.ts';
 import { hasTweets, readTwitterArchive } from './twitter.ts';
 import { findTweetsHeader, readTweetsTable } from './tweets-table.ts';
 
-export interface ArchiveOptions {
+export interface ArchiveOptions extends AudienceOptions {
   /** The local user to import the posts for. Overrides the archive's owner. */
   readonly writer?: FileUser | undefined;
   /** The server that the files come from. */
   readonly server?: string | undefined;
-  readonly followersOnly?: boolean | undefined;
-  /** The operator or the owner says that the tweets were public, unless the archive shows otherwise. */
-  readonly wasPublic?: boolean | undefined;
   /** How the follows table names users, if there is one. */
   readonly naming?: Naming | undefined;
 }

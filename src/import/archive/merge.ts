@@ -10,9 +10,14 @@ import type { ArchivePost, PostsArchive } from '../posts-file.ts';
 import { ImportFileError } from '../text/import-file-error.ts';
 import { type FileUser, handleOf, quote } from '../users.ts';
 import { type Archive, type ArchivedPost, asFollowersOnly, skipReasons } from './archived-post.ts';
-import { addressOf, unknownServer } from '../people/origins.ts';
-import type { ArchiveOptions } from './archive.ts';
+import { addressOf, unknownServer } from '../people/origin.ts';
 import { compareIds } from '../links.ts';
+
+export interface AudienceOptions {
+  readonly followersOnly?: boolean | undefined;
+  /** The operator or the owner says that the tweets were public, unless the archive shows otherwise. */
+  readonly wasPublic?: boolean | undefined;
+}
 
 export interface OwnedArchive extends Archive {
   /** The local user that the archive is imported for. */
@@ -33,7 +38,7 @@ const postsPerTurn = 512;
 export async function mergeArchives(
   path: string,
   archives: readonly OwnedArchive[],
-  { followersOnly = false, wasPublic = false }: ArchiveOptions,
+  { followersOnly = false, wasPublic = false }: AudienceOptions,
   postLength?: number,
 ): Promise<PostsArchive> {
   // Statuses by many authors are treated as seed data, like a table, and not as personal history.

@@ -6,7 +6,7 @@ import { createCommandIds } from '../authors.ts';
 import type { ImportFiles } from '../check-files.ts';
 import type { ImportContext } from '../context.ts';
 import { type FileUser, handleOf } from '../users.ts';
-import { type PersonOrigin, tableOrigin } from './origins.ts';
+import { type PersonOrigin, tableOrigin } from './origin.ts';
 
 // The same username here and in a file does not make the same person. An import records an account's origin in the id of a command, which the
 // log keeps forever. An existing account matches a person only if it has their origin, or if the operator names it.

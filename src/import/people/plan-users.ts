@@ -4,7 +4,8 @@ import { hasAuthors } from '../posts-file.ts';
 import type { UserIndex } from '../user-index.ts';
 import { type FileUser, handleOf } from '../users.ts';
 import type { Accounts, Match } from './accounts.ts';
-import { createOrigins, type PersonOrigin, tableOrigin } from './origins.ts';
+import { createOrigins } from './file-origins.ts';
+import { type PersonOrigin, tableOrigin } from './origin.ts';
 
 export interface UsersPlan {
   /** Everyone who gets an account unless they have one. */

@@ -3,7 +3,7 @@ import type { Phase } from '../sending/run-phase.ts';
 import { commandRequest } from '../sending/send-commands.ts';
 import { type FileUser, handleOf } from '../users.ts';
 import type { Accounts } from './accounts.ts';
-import { tableOrigin } from './origins.ts';
+import { tableOrigin } from './origin.ts';
 import type { UsersPlan } from './plan-users.ts';
 
 /** The command that creates a user's account, and records its first origin. */

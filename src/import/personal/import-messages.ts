@@ -13,7 +13,7 @@ import type { ImageUploader } from '../images/intake.ts';
 import type { ArchivedMessage } from './messages-file.ts';
 import type { Handle } from '../../platform/handle.ts';
 import type { Accounts, Match } from '../people/accounts.ts';
-import { addressOf, type PersonOrigin } from '../people/origins.ts';
+import { addressOf, type PersonOrigin } from '../people/origin.ts';
 import type { ItemImporter } from './item-importer.ts';
 
 const messagesPerReport = 64;

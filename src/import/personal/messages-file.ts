@@ -19,7 +19,6 @@ import { type FileUser, handleOf } from '../users.ts';
 import { normalizeAddress } from '../../text/addresses.ts';
 import { parseUrl } from '../../text/parse-url.ts';
 import { asString } from '../archive/archived-post.ts';
-import type { ImportFiles } from '../check-files.ts';
 
 // An export contains both sides of a conversation, but its owner can edit it, so only the owner's own messages are trusted. Conversations
 // are displayed in log order, so the exports of several users are merged by time.
@@ -58,7 +57,11 @@ export function looksLikeMessages(beginning: string): boolean {
  */
 export async function readMessages(
   source: string,
-  { author: writer, posts, server }: Pick<ImportFiles, 'author' | 'posts' | 'server'>,
+  {
+    author: writer,
+    posts,
+    server,
+  }: { readonly author?: FileUser | undefined; readonly posts?: string | undefined; readonly server?: string | undefined },
   context: ReadContext,
 ): Promise<ArchivedMessages> {
   const path = basename(source) === fileName ? dirname(source) : source;

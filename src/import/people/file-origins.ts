@@ -1,17 +1,7 @@
 import type { Handle } from '../../platform/handle.ts';
 import type { CheckedFiles } from '../check-files.ts';
 import { type FileUser, handleOf } from '../users.ts';
-
-/** Who a person in the files is: their address on the server that an archive comes from, or `tableOrigin`. */
-export type PersonOrigin = string;
-
-/** A table knows people only by name, so all tables share one origin. */
-export const tableOrigin: PersonOrigin = 'table';
-
-/** RFC 2606 reserves `.invalid`, so this never names a real person. */
-export const unknownServer = 'unknown.invalid';
-
-export const addressOf = (name: string, server: string | undefined): PersonOrigin => `${name}@${server ?? unknownServer}`;
+import { addressOf, type PersonOrigin, tableOrigin } from './origin.ts';
 
 /** Returns the origins that the files give a user. An account that the import creates gets all of them. */
 export function createOrigins({ posts, following, messages, userIndex }: CheckedFiles): (user: FileUser) => readonly PersonOrigin[] {

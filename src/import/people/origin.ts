@@ -1,0 +1,10 @@
+/** Who a person in the files is: their address on the server that an archive comes from, or `tableOrigin`. */
+export type PersonOrigin = string;
+
+/** A table knows people only by name, so all tables share one origin. */
+export const tableOrigin: PersonOrigin = 'table';
+
+/** RFC 2606 reserves `.invalid`, so this never names a real person. */
+export const unknownServer = 'unknown.invalid';
+
+export const addressOf = (name: string, server: string | undefined): PersonOrigin => `${name}@${server ?? unknownServer}`;
