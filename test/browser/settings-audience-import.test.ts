@@ -75,7 +75,7 @@ describe.skipIf((await findBrowser()) === undefined)('settings, audience and imp
     await window.getByText(t('error.importUnrecognized')).waitFor();
 
     await choose('twitter.zip', await zipped({ 'data/tweets.js': twitterFile(tweet(1, 'Hello'), tweet(2, 'RT @x: y')) }));
-    await window.getByRole('radio', { name: t('import.original') }).check();
+    await window.getByRole('radio', { name: t('import.public') }).check();
     await inspect('import-form');
     await Promise.all([window.waitForResponse((response) => response.status() === 202), press(t('import.start'))]);
     await window.getByText('twitter.zip').waitFor({ state: 'detached' });

@@ -17,8 +17,6 @@ import { handleArg, integerArg, booleanArg, textArg, defineOperation, optional, 
 import { OperationFailed } from '../runtime/operation-failed.ts';
 import type { OperationName } from '../control/protocol.ts';
 import { hint } from '../../text/spelling-hint.ts';
-import { isRemoteHandle } from '../../text/addresses.ts';
-import { serverKeySetting } from '../../network/federation/server/setting.ts';
 
 export const defaultPageSize = 100;
 export const pageSizeMax = 10_000;

@@ -1,7 +1,6 @@
 import type { RecordedCommit } from '../../events/event-log.ts';
 import type { UserId } from '../../events/ids.ts';
 import type { Hold } from '../../network/moderation/evidence/holds/hold.ts';
-import type { PostId } from '../../network/model/values/post-id.ts';
 
 /** Selects the deletions whose content is erased. */
 export interface ErasureScope {

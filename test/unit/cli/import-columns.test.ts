@@ -1,7 +1,5 @@
 import { join } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
-import { previewLines } from '../../../src/cli/output/import-summary.ts';
-import { previewImport } from '../../../src/import/import-network.ts';
 import { parseImportArguments } from '../../../src/operations/import/operation.ts';
 import { checkFiles, type ImportFiles } from '../../../src/import/check-files.ts';
 import { parseDateCell } from '../../../src/import/columns/dates.ts';

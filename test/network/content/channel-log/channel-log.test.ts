@@ -323,7 +323,7 @@ test('what was erased does not return, and a replay gives equal tables', async (
   await act(ann, 'updateChannel', 'name: "Mine" description: "Rude"');
   await setRole(ben, 'BANNED', ann);
   await site.system.runOperation({ job: 'erase', arguments: { graceMs: 0 } }, quietOperation);
-  expect(await revert()).toEqual({ 'NAME UNAVAILABLE': 1, 'DESCRIPTION UNAVAILABLE': 1, 'POST UNAVAILABLE': 1, 'ROLE REVERTED': 1 });
+  expect(await revert()).toEqual({ 'NAME UNAVAILABLE': 1, 'DESCRIPTION UNAVAILABLE': 1, 'POST REVERTED': 1, 'ROLE REVERTED': 1 });
   expect(JSON.stringify(await site.system.runOperation({ job: 'replay', arguments: {} }, quietOperation))).not.toMatch(
     /"outcome":"(?!equal)/,
   );
