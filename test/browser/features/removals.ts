@@ -75,7 +75,7 @@ export function removals(stage: () => Stage): void {
     const phone = await open(owner.token, path);
     await button(phone, 'More options for Mudflats').click();
     await phone.getByRole('menuitem', { name: 'Channel log' }).click();
-    await button(row(phone, 'Bring boots'), 'Restore post').waitFor();
+    await button(row(phone, 'High tide').first(), 'Restore post').waitFor();
     await expectAccessible(phone);
     await button(phone, 'Undo this manager’s actions…').first().click();
     await phone.getByLabel('Remove as manager').check();
