@@ -39,8 +39,8 @@ it(`a consumer's copy agrees with the API (seed ${seed})`, async () => {
     await Promise.all(posts.map(({ id, author }) => comparePost(id, author)));
     await compareRecords();
   }
-  // The tests of thread locks and removals cover these.
-  seenTypes.add('thread.locked').add('thread.unlocked').add('post.restored');
+  // The tests of thread locks, removals and migrations cover these.
+  seenTypes.add('thread.locked').add('thread.unlocked').add('post.restored').add('post.narrowed');
   // Other seeds may miss a rare type. This site does not federate.
   if (seed === 1)
     expect(seenTypes.add('user.discovered')).toEqual(

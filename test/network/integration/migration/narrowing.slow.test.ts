@@ -6,6 +6,7 @@ import { useProduct } from '../../../support/product.ts';
 import { createLink } from '../../content/channel-links/links.ts';
 import { migrateRows } from '../../../../src/network/integration/migration/migrate.ts';
 import { parseLines } from '../../../../src/network/integration/migration/rows/parse.ts';
+import { getEvents } from '../../../support/event-feed.ts';
 
 const product = useProduct();
 const { send, codes, as, act, find, findChannel, userId } = migrationOf(product);
@@ -138,6 +139,8 @@ test("a post's row narrows it step by step, also after an edit in Starling, and 
   expect(await codes([version(4, 'FOLLOWERS')], 'update')).toEqual(['changed-in-starling']);
   expect(await codes([version(5, 'PUBLIC')], 'update')).toEqual(['conflict']);
   expect(await readable(['step', 'below step'])).toEqual([]);
+  const events = (await getEvents(product.url, { types: 'post.narrowed' })).map(({ data }) => data as { postId: string });
+  expect(events.filter(({ postId }) => postId === id)).toEqual(['UNLISTED', 'FOLLOWERS'].map((each) => ({ postId: id, visibility: each })));
 });
 
 test.for([
