@@ -103,7 +103,7 @@ const scenarios: Readonly<Record<string, Scenario>> = {
   'setChannelRole in an open channel': admission('OPEN', 'BANNED', 'MANAGER', ['INVITED', 'MEMBER']),
   'setChannelRole from INVITED to MEMBER': admission('INVITATION', 'INVITED', 'MEMBER', []),
   unmuteWord: {
-    harmless: [[[], ['snow']]],
+    harmless: [[['snow']]],
     async prepare({ app, act }) {
       await act('muteWord', 'word: "snow"');
       const context = ['home', 'notifications', 'public', 'thread', 'account'];

@@ -155,6 +155,16 @@ describe('a filter', () => {
     expect(await reader.get(v2)).toMatchObject([{ keywords: [] }, { keywords: [{ keyword: 'snow' }] }]);
   });
 
+  it('keeps a keyword that was added before a retry of unmuteWord', async () => {
+    const reader = await newReader();
+    const unmute = () => reader.gql('mutation { unmuteWord(input: { word: "snow", commandId: "once" }) { position } }');
+    await unmute();
+    await addFilter(reader, 'snow');
+    await unmute();
+    await system.caughtUp();
+    expect(await reader.get(v2)).toMatchObject([{ keywords: [{ keyword: 'snow' }] }]);
+  });
+
   it('applies to streams on another gateway', async () => {
     const reader = await newReader();
     const socket = new WebSocket(`${system.urls[1]}/api/v1/streaming?stream=user&access_token=${reader.token}`);

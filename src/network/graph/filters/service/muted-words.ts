@@ -1,3 +1,4 @@
+import { type Position, positionParameter } from '../../../../events/position.ts';
 import { sendCommand } from '../../../../gateway/send-command.ts';
 import { asOneAction, viewerOf, type CommandResult } from '../../../../gateway/context.ts';
 import type { Context } from '../../../model/context.ts';
@@ -43,14 +44,21 @@ async function changeMutedWord(context: Context, type: 'MuteWord' | 'UnmuteWord'
   // Otherwise, the job that records legacy rows could copy the word into a filter after this change.
   await recordKeyNow(context.services, legacyWordGroups, viewerId);
   const action = asOneAction(context);
-  const rejected = type === 'UnmuteWord' ? await removeFromFilters(action, valid.word) : undefined;
-  return toResult(rejected ?? (await sendCommand(action, command, input.commandId)), 'word');
+  const reply = await sendCommand(action, command, input.commandId);
+  const last = type === 'UnmuteWord' && reply.accepted ? await removeFromFilters(action, valid.word, reply.position) : undefined;
+  return toResult({ ...(last ?? reply), commandId: reply.commandId }, 'word');
 }
 
-/** Removes the keywords that `effectiveMutedWords` presents as this word, which would otherwise stay muted. Returns a rejection, if there is one. */
-async function removeFromFilters(context: Context, word: string): Promise<CommandResult | undefined> {
+/**
+ * Removes the keywords that `effectiveMutedWords` presents as this word, which would otherwise stay muted. A retry has the original
+ * `unmutedAt`, and so leaves a word alone that was added since. Returns the result of the last command, if there was one.
+ */
+async function removeFromFilters(context: Context, word: string, unmutedAt: Position): Promise<CommandResult | undefined> {
   const { database, clock } = context.services;
   const pattern = toPattern(word);
+  const addedAt = (await findPatternPositions(database, viewerOf(context))).get(pattern);
+  if (addedAt === undefined || addedAt > Number(positionParameter(unmutedAt))) return undefined;
+  let last: CommandResult | undefined;
   for (const filter of (await findRules(database, viewerOf(context))).filters) {
     const removedKeywordIds = filter.keywords
       .filter((each) => each.pattern === pattern && actsAsMutedWord(filter, each))
@@ -58,7 +66,8 @@ async function removeFromFilters(context: Context, word: string): Promise<Comman
     if (removedKeywordIds.length === 0 || !isActive(filter, clock.now())) continue;
     const update = { filterId: filter.id, settings: null, savedKeywords: [], removedKeywordIds, inputHash: '' };
     const result = await sendCommand(context, { type: 'UpdateFilter', ...update }, null);
-    if (!result.accepted && result.rejection !== 'filter-not-found') return result;
+    if (result.accepted) last = result;
+    else if (result.rejection !== 'filter-not-found') return result;
   }
-  return undefined;
+  return last;
 }
