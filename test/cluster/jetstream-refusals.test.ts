@@ -164,6 +164,16 @@ it('isolates two spaces on one NATS server', async () => {
   await expect(two.append('runs' as StreamName, head, commit)).rejects.toMatchObject({ code: 'WRONG_EXPECTED_VERSION' });
 });
 
+it('gives a new log three replicas on a cluster, and accepts an existing log with one', async () => {
+  const cluster = await startNatsCluster();
+  onTestFinished(() => cluster.remove());
+  const replicasOf = async (url: string, space: string, replicas?: number) =>
+    (await (await open(url, { space, replicas, timeoutMs: 20_000 })).replicas?.())?.all;
+  expect(await replicasOf(cluster.urls[0]!, 'new')).toBe(3);
+  expect([await replicasOf(cluster.urls[0]!, 'old', 1), await replicasOf(cluster.urls[0]!, 'old')]).toEqual([1, 1]);
+  expect(await replicasOf((await server()).url, 'new')).toBe(1);
+});
+
 it('creates the log only once when many nodes open it concurrently', async () => {
   const cluster = await startNatsCluster();
   onTestFinished(() => cluster.remove());
