@@ -44,7 +44,7 @@ describe.skipIf(chromium === undefined)('setup on a phone, behind a proxy (skipp
   beforeAll(async () => {
     [directory, proxy, windows] = await Promise.all([createTempDir('setup'), startPathProxy('/sky'), openWindows()]);
     const dataDirectory = await createFreshData(join(directory.path, 'data'));
-    starling = await startStarling({ dataDirectory, args: ['--public-url', proxy.url] });
+    starling = await startStarling({ dataDirectory, args: ['--public-url', proxy.url], awaitsSetup: true });
     proxy.forwardTo(starling.url);
     [link] = await eventually(() => /http\S+setup#\w+/.exec(starling.output()), 'the link is printed');
   });

@@ -51,7 +51,7 @@ test.for(['files', 'S3'])('backup, restore, verify and status handle images stor
   expect(await first.run(0, 'backup', file)).toContain('3 images');
   await node.stop();
   // Without STARLING_MEDIA, the backup must fail instead of silently omitting the images.
-  if (s3) expect(await systemAt(first.data).run(1, 'backup', `${file}.2`)).toContain('set its location with STARLING_MEDIA');
+  if (s3) expect(await systemAt(first.data).run(2, 'backup', `${file}.2`)).toContain('STARLING_MEDIA is not set');
   else await expectCorruptionRejected(file, `media/${avatar.id.slice(0, 2)}/${avatar.id}.small`);
 
   const second = systemAt(join(folder, 'data'), await s3?.createBucket());

@@ -1,4 +1,4 @@
-import { cp, readFile, readdir } from 'node:fs/promises';
+import { cp, readFile, readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { silentLogger } from '../../src/platform/logger.ts';
@@ -129,6 +129,7 @@ test('the log alone keeps a registration mode that was set while stopped, and st
   const env = { DATABASE_URL: await newDatabaseUrl(postgres) };
   await cp(at('data'), at('bare'), { recursive: true });
   await succeed(['registration', 'close', '--data', at('bare')]);
+  await rm(at('bare/postgres'), { recursive: true });
   await expect(register((await start('bare', env)).url, 'stranger')).rejects.toThrow('registration-closed');
   const status = () => runStarling(['status', '--data', at('bare')]);
   expect((await status()).output).toContain('the tables outside the event log were lost');

@@ -20,6 +20,8 @@ export interface Start {
   readonly needed: readonly ProtectionName[];
   /** True at the first start after a move or a copy, which has given this directory its own database, media and key. */
   readonly isNewCopy: boolean;
+  /** True for a recovered copy, which writes no backup until `outbound allow` declares that it replaces its original. */
+  readonly isHeld: boolean;
 }
 
 export interface Plan {
@@ -48,6 +50,8 @@ export function planStart(start: Start): Plan {
       if (restored) kept.push(own);
       else if (needed.includes(name)) problems.push(describeOmission(name, own));
       config = { ...config, ...restored };
+    } else if (name === 'backupTo' && start.isHeld) {
+      config = { ...config, ...protection.restore(found.value, config) };
     } else if (name === 'backupTo' || isRelocated(found, start)) {
       if (needed.includes(name)) problems.push(describeCopy(name, found));
     } else if (start.isNewCopy) {

@@ -39,7 +39,8 @@ export async function recallSettings(config: Config, stores: OpenedStores, purpo
     logId: log.id,
     location: config.logEngine === 'lmdb' ? await realpath(directory.path) : `${config.logEngine}:${config.space ?? 'starling'}`,
     isServer: job === undefined,
-    needed: await findNeeded(config, log, roles),
+    needed: findNeeded(config, roles),
+    isHeld: (await outboundBlock.read(log).catch(() => outboundBlock.empty)).value === 'recovered',
     isNewCopy: await exists(directory.inside(copiedTablesName)),
   };
   if (roles.includes('gateway')) await refuseUnmarkedBackend(start, log);
@@ -66,9 +67,8 @@ async function readRecord(log: EventLog): Promise<Start['recorded'] | undefined>
   }
 }
 
-async function findNeeded({ logEngine }: Config, log: EventLog, roles: readonly Role[]): Promise<ProtectionName[]> {
-  if (!roles.includes('gateway')) return logEngine === 'lmdb' ? ['database', 'media'] : roles.includes('projections') ? ['database'] : [];
-  // A recovered copy writes no backup while it is being inspected.
-  const { value: block } = await outboundBlock.read(log).catch(() => outboundBlock.empty);
-  return block === 'recovered' ? ['database', 'media', 'siteKey'] : ['database', 'media', 'siteKey', 'backupTo'];
+function findNeeded({ logEngine }: Config, roles: readonly Role[]): ProtectionName[] {
+  if (roles.includes('gateway')) return ['database', 'media', 'siteKey', 'backupTo'];
+  if (logEngine === 'lmdb') return ['database', 'media'];
+  return roles.includes('projections') ? ['database'] : [];
 }
