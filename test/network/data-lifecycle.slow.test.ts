@@ -297,6 +297,7 @@ async function doEverything(system: WholeSystem, handle: (typeof handles)[number
   const keyId = digestOf('key');
   await execute('AddPasskey', { keyId, credentialId: secret, publicKey: secret, domain: 'localhost', name: secret });
   await execute('RemovePasskey', { keyId });
+  await execute('EndSession', { sessionId: digest });
   await execute('LinkIdentity', { identity: digest });
   await execute('UnlinkIdentity');
   await execute('LinkExternalId', { externalId: secret });

@@ -1,7 +1,7 @@
 import type { Command } from '../../../src/actors/decider.ts';
 import { allMeasures } from '../../../src/network/moderation/decisions/events.ts';
 import type { Turn } from './choices.ts';
-import { anyPost, newEdit, newPost, newPostAnywhere, newPreview } from './random-posts.ts';
+import { anyFirstPost, anyPost, newEdit, newPost, newPostAnywhere, newPreview } from './random-posts.ts';
 import { conversationOf } from '../../../src/network/messaging/direct-messages/events.ts';
 import { anyChannel } from './random-channels.ts';
 import { newRemoteActor, remoteContent } from './random-remote.ts';
@@ -265,10 +265,10 @@ export const generators: Partial<Record<Command['type'], Generator>> = {
   }),
   HideAnswer: anyPost,
   UnhideAnswer: ({ own }) => own('AnswerHidden'),
-  LeaveThread: anyPost,
+  LeaveThread: anyFirstPost,
   RejoinThread: ({ own }) => own('ThreadLeft'),
-  FollowThread: (tools) => ({ threadId: anyPost(tools)?.['postId'] }),
-  UnfollowThread: (tools) => ({ threadId: anyPost(tools)?.['postId'] }),
+  FollowThread: (tools) => ({ threadId: anyFirstPost(tools)?.['postId'] }),
+  UnfollowThread: (tools) => ({ threadId: anyFirstPost(tools)?.['postId'] }),
   CreateRecord: ({ id, otherId, marker, pick, own, any }) => ({
     recordId: id(),
     collection: 'kudos',

@@ -80,3 +80,9 @@ const editableDetails = ({ oneIn, marker, below, any }: Turn) => ({
   ...(oneIn(4) && { topics: [`book:${marker()}`] }),
   ...(oneIn(2) && { data: JSON.stringify({ note: marker(), run: { meters: oneIn(4) ? 'invalid' : below(9_000) } }) }),
 });
+
+/** The gateway names a thread by its first post, and never by a reply. */
+export function anyFirstPost({ any }: Turn) {
+  const post = any('PostCreated');
+  return post && !post.inReplyTo ? { postId: post.postId } : undefined;
+}

@@ -50,6 +50,8 @@ test('a recovery keeps a link ended and a post removed, and does not resume addi
   expect(await club.page(manager!)).toEqual(['Spam']);
   expect(await runCommand(['verify', '--data', copy])).toBe(0);
   const moderator = userClient(url, 'mod', site.mod.token);
-  expect(await moderator.ask(`{ removedPost(url: "${insult.url}") { text } }`)).toEqual({ removedPost: { text: 'An insult' } });
+  expect(await moderator.ask(`{ removedPost(url: "${new URL(insult.url).pathname}") { text } }`)).toEqual({
+    removedPost: { text: 'An insult' },
+  });
   expect(await news.read(moderator, 'isDefault enrollment { total }')).toEqual({ isDefault: true, enrollment: null });
 });
