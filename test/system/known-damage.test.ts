@@ -75,7 +75,7 @@ test('a damaged commit stays visible across restarts, fails backups and spares t
   const restored = join(data, '../restored');
   const { output } = await runStarling(['restore', join(data, '../backup.damaged.tar.gz'), '--data', restored]);
   expect(output).toContain('in this backup, the event log is damaged');
-  const copy = await startStarling({ dataDirectory: restored });
+  const copy = await startStarling({ dataDirectory: restored, args: ['--backup-to', 'none'] });
   await copy.stop();
   await flipBit(join(restored, 'log/log.mdb'));
   expect((await readWholeLog(restored)).commits.filter(({ events }) => events[0].type === 'SiteRewound')).toHaveLength(1);
@@ -134,7 +134,7 @@ test('a backup of damaged state tables has every post and image, and never enter
 
   const restored = join(data, '../restored');
   expect((await runStarling(['restore', file, '--data', restored])).output).toContain('may lack the state tables');
-  const copy = await startStarling({ dataDirectory: restored });
+  const copy = await startStarling({ dataDirectory: restored, args: ['--backup-to', 'none'] });
   onTestFinished(() => copy.kill().then(() => endOrphans(restored)));
   await eventually(
     async () => (await download(`${copy.url}/media/${image.id}/original`)).status === 200,

@@ -31,7 +31,7 @@ describe('a site that nobody has set up', () => {
     const system = await start();
     const [url] = system.urls;
     const [ada] = await signUp(url, 'ada');
-    await ada!.post('not for strangers');
+    await ada.post('not for strangers');
     await system.caughtUp();
     expect(await tryAccess({}, url)).toEqual(admitted);
     expect(await tryAccess({ ...otherMachine, headers: { authorization: `Bearer ${serverKey}` } }, url)).toEqual(admitted);

@@ -91,7 +91,9 @@ test('the backup goes on, and neither a restored nor a copied site writes into i
   for (const copy of [restored, copied])
     await expect(settingsOf({ data: copy })).rejects.toThrow(`restored, moved or copied from ${data}, which used ${backupTo}`);
   const lookUp = ({ node }: LocalNode) => requestFrom({}, `${node.url}/api/v1/accounts/lookup?acct=ada`);
-  await run({ data: restored, backupTo: 'none' }, (running) => expect.poll(async () => (await lookUp(running)).status).toBe(200));
+  await run({ data: restored, backupTo: 'none' }, async (running) => {
+    await expect.poll(async () => (await lookUp(running)).status).toBe(200);
+  });
   expect((await settingsOf({ data: restored })).backupTo).toBeUndefined();
 });
 
