@@ -37,6 +37,8 @@ export function feedValues(sources: readonly string[]): Values {
   };
 }
 
+const usualValues: Values = { 'revertPreview.manager': ['ada', 'ben'], 'revertPreview.since': [new Date(0).toISOString()] };
+
 const schema = buildSchema(readSchemaText());
 
 /** Large enough for everything that the crawl should find, and small enough for nested pages to pass the complexity limit. */
@@ -102,7 +104,7 @@ function selectionsFrom(type: GraphQLNamedType, path: readonly string[], values:
 function callsOf({ name, args }: GraphQLField<unknown, unknown>, values: Values): string[] {
   const choicesOf = (argument: GraphQLArgument): string[] => {
     const type = getNamedType(argument.type);
-    const known = values[`${name}.${argument.name}`] ?? values[argument.name];
+    const known = values[`${name}.${argument.name}`] ?? usualValues[`${name}.${argument.name}`] ?? values[argument.name];
     const all = isEnumType(type) && known?.length !== 0 ? type.getValues().map((value) => value.name) : known?.map(toArgument);
     const given = all?.map((value) => `${argument.name}: ${value}`);
     if (!isRequiredArgument(argument)) return ['', ...(given ?? [])];

@@ -50,6 +50,7 @@ const friend = 'mabel_1948';
 
 /** The events of system streams that no other step causes. */
 const otherSystemEvents: readonly [stream: string, event: DomainEvent][] = [
+  ['migration-holds', { type: 'MigrationHoldsChanged', kind: 'row', subjects: ['key'], isHeld: true }],
   [upgradeExemptionStream, { type: 'UpgradeExemptionSet', exemptBefore: null }],
   [extensionStream, { type: 'RequiredExtensionChanged', name: null }],
   ['remembered-settings', { type: 'SettingRemembered', name: 'keepDays', value: '30', logId: 'other', location: '/srv/data' }],
@@ -276,6 +277,13 @@ async function runChannel({ node }: WholeSystem, handle: (typeof handles)[number
   await execute('AdvanceChannelRevert', { revertId, batches: 1, results: [] });
   await execute('RevokeChannelLink', { by: me, code: 'revoked' });
   for (const suspended of [true, false]) await execute('SuspendChannel', { suspended, byOperator: true });
+  await execute('SuspendChannel', { suspended: true, byOperator: true });
+  await execute('DeferAccountDeletion', { asOf: 1 });
+  await execute('CancelAccountDeletion', { updatedAt: 2 });
+  await execute('SuspendChannel', { suspended: false, byOperator: true });
+  const narrowedId = newId();
+  await execute('CreatePost', { postId: narrowedId, text: 'Once public' }, other);
+  await execute('NarrowPost', { postId: narrowedId, visibility: 'followers', byOperator: true }, other);
   if (handle !== handles[0]) await execute('DeleteChannel', { by: me });
 }
 

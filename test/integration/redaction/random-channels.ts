@@ -31,6 +31,8 @@ export const channelGenerators: Partial<Record<Command['type'], (turn: Turn) => 
     ...turn.pick([{ externalId: turn.marker() }, { managerId: turn.otherId }]),
   }),
   MigrateChannel: ({ state, marker }) => ({ version: state.profileVersion, profile: { name: marker() } }),
+  CloseChannel: () => ({ access: 'APPROVAL', byOperator: true }),
+  NoteChannelRequest: ({ otherId }) => ({ standsFor: ['LeaveChannel', otherId], byOperator: true }),
   MigrateRole: ({ otherId, pick }) => ({ userId: otherId, role: pick(['NONE', 'MANAGER', 'BANNED']) }),
   UpdateChannel: (turn) => ({ profile: profile(turn), posting: turn.pick(channelPostings), notifyDefault: turn.pick(['ON', 'OFF']) }),
   SetChannelRole: (turn) => ({

@@ -217,6 +217,18 @@ export const generators: Partial<Record<Command['type'], Generator>> = {
   }),
   MigrateReplyRule: (turn) => ({ ...ownPost(turn), rule: 'mentioned' }),
   DeleteUneditedPost: ownPost,
+  NarrowPost({ own }) {
+    const post = own('PostCreated');
+    if (post?.details?.channel?.open) return { postId: post.postId, visibility: 'channel', channelId: post.details.channel.id };
+    return post && post.details?.visibility === undefined ? { postId: post.postId, visibility: 'followers' } : undefined;
+  },
+  DeferPostDeletion: ({ own }) => {
+    const post = own('PostCreated');
+    return { postId: post?.postId, channelId: post?.details?.channel?.id, asOf: 1 };
+  },
+  DeferAccountDeletion: () => ({ asOf: 1 }),
+  CancelAccountDeletion: () => ({ updatedAt: 2 }),
+  FinishAccountDeletion: () => ({ asOf: 1 }),
   LinkDeletedReply: ({ id, any }) => ({ postId: id(), parentId: any('PostCreated')?.postId, isRestricted: true }),
   UnlikePost: ({ own }) => own('PostLiked'),
   Repost: anyPost,

@@ -66,8 +66,8 @@ export async function writeRandomHistory(seed: number): Promise<History> {
     const decision = command && decider.decide(command, state);
     if (!command || !decision?.accepted) return;
     const isChange = decision.events.length > 0;
-    // `KeepChannelRole` never has events.
-    if (isChange || type === 'KeepChannelRole') commandTypes.add(type);
+    // These two never have events.
+    if (isChange || type === 'KeepChannelRole' || type === 'NoteChannelRequest') commandTypes.add(type);
     const events = (isChange ? decision.events : [{ type: 'CommandNoted' }]) as NonEmpty<UserEvent>;
     // This client derives its command ids from the content.
     const commandId = [past.length, ...markersIn(isChange ? events : command)].join(' ') as CommandId;

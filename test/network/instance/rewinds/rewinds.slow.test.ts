@@ -133,13 +133,12 @@ async function expectSafeRewind(way: string): Promise<void> {
   await expect(gql(url, '{ scheduledPosts { id } }', {}, bensToken)).rejects.toThrow('UNAUTHENTICATED');
 }
 
-test('the source of a move sends nothing until that is allowed', async () => {
+test('the source of a move starts only once the move is abandoned, and then sends what is overdue', async () => {
   await run('move', at('saved'), at('target'));
   const receiver = await startReceiver();
-  const source = await start('saved', receiver.settings);
-  expect((await statusOf(source)).warnings).toEqual([expect.stringContaining('the source of a move')]);
-  expect(await source.services.outbound.isOpen()).toBe(false);
-  await source.runOperation({ job: 'allow-outbound', arguments: {} }, quietOperation);
+  await expect(start('saved', receiver.settings)).rejects.toThrow(at('target'));
+  await run('outbound', 'allow', '--data', at('saved'));
+  await start('saved', receiver.settings);
   // Its log never went back, so the overdue post is published.
   expect(await receiver.until('Canceled')).toEqual(['Canceled']);
 });
