@@ -115,6 +115,7 @@ test.for(versions)(
     // The settings are in the log now.
     await upgraded.stop();
     env.DATABASE_URL = await newDatabaseUrl(postgres);
+    expect(await runStarling(['mark-restored'], { env })).toMatchObject({ exitCode: 0 });
     const { url } = await start();
     const token = await tokenOf(url, 'ada');
     await expect.poll(() => readAccount(url, token), patient).toEqual(account);
