@@ -79,7 +79,7 @@ export async function migrateRows(pass: Pass, rows: readonly MigrationRow[], inv
   await apply(pending('post', 'repost'), planPosts(batch, new Map(gone.flatMap((row) => (row.deleted ? [[row.id, row]] : [])))));
   await apply(pending('like'), planLikes(batch));
   await apply(pending('record'), planRecords(batch));
-  for (const row of narrowed) if (outcomes.get(row) === 'unchanged') outcomes.set(row, pass.mode === 'create' ? 'created' : 'updated');
+  for (const row of narrowed) if (outcomes.get(row) === 'unchanged') outcomes.set(row, 'updated');
   return summarize(outcomes);
 }
 

@@ -17,7 +17,12 @@ export const removalChanges = readModelTable({
     changed_at: 'bigint not null',
   },
   key: ['post_id'],
-  addedBy: { PostRemoved: rowOf, PostRestored: rowOf },
+  addedBy: {
+    PostRemoved: rowOf,
+    PostRestored: rowOf,
+    // A deleted row takes a manager's removal over, which must not let the next live row undo it.
+    DeletionDeferred: ({ postId, wasHidden }, context) => (postId && wasHidden ? rowOf({ postId }, context) : []),
+  },
   removedBy: { PostRemoved: keyOf, PostRestored: keyOf },
   onAccountDeletion: { keepBecause: 'it does not identify any user' },
 });

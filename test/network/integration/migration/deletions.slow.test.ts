@@ -129,6 +129,17 @@ test("a row does not lift the staff's suspension, and the end of that does not r
   }
 });
 
+test("restoring a mistaken deletion does not undo a manager's removal", async () => {
+  const { id, row } = await create('removed', 'post');
+  await send([user('warden'), member('warden', id, { role: 'MANAGER' })]);
+  const postId = (await find(id, 'id')).id;
+  await act('warden', 'removePost', `id: "${postId}"`);
+  expect(await codes([deleted(row)], 'update')).toEqual([]);
+  const updatedAt = new Date(Date.now() + 1_000).toISOString();
+  expect([await codes([{ ...row, updatedAt }], 'update'), await find(id, 'id')]).toEqual([['changed-in-starling'], null]);
+  expect([await codes([{ ...row, updatedAt, removed: false }], 'update'), await find(id, 'id')]).toEqual([[], { id: postId }]);
+});
+
 test('what a row has hidden is not extra', async () => {
   const hidden = [user('unseen'), channel('unseen', 'OPEN'), post('unseen', 'fan', 1)];
   await send([

@@ -4,7 +4,7 @@ import type { UserEvent } from '../../../../events/event-types.ts';
 import { field } from '../../../../events/fields.ts';
 import type { EditsState } from '../../../content/edits/commands.ts';
 import { onFinalDeletion } from '../../../content/posts/final-deletion.ts';
-import { decideRemoval, type RemovalsState } from '../../../content/removals/commands.ts';
+import { decideRemoval, removalAuthorityOf, type RemovalsState } from '../../../content/removals/commands.ts';
 import { checkAccountStatus, type AccountState } from '../../../identity/accounts/commands.ts';
 import { isChannelId, parseChannelId } from '../../../model/values/channel.ts';
 import { parsePostId } from '../../../model/values/post-id.ts';
@@ -26,7 +26,8 @@ const deferPostDeletion = defineCommand('DeferPostDeletion', {
   decide({ postId, channelId, asOf }, state: DeletionsState & RemovalsState & EditsState) {
     const isDeletable = state.removedPosts?.has(postId) || (state.posts?.has(postId) && isUnedited(state, postId));
     if (!isDeletable || state.deferredPosts?.has(postId)) return accept();
-    return accept(...decideRemoval(migratedRemoval(postId, channelId), state), { type: 'DeletionDeferred', asOf, postId });
+    const byManager = removalAuthorityOf(state, postId) === 'MANAGER' && { wasHidden: true as const };
+    return accept(...decideRemoval(migratedRemoval(postId, channelId), state), { type: 'DeletionDeferred', asOf, postId, ...byManager });
   },
 });
 
@@ -37,7 +38,7 @@ const deferAccountDeletion = defineCommand('DeferAccountDeletion', {
   fingerprint: [],
   decide({ asOf }, state: DeletionsState) {
     if (state.deferredDeletion) return accept();
-    if (state.standing === 'suspended') return accept({ type: 'DeletionDeferred', asOf, wasSuspended: true });
+    if (state.standing === 'suspended') return accept({ type: 'DeletionDeferred', asOf, wasHidden: true });
     return accept(...changeStanding(state, 'AccountSuspended'), { type: 'DeletionDeferred', asOf });
   },
 });
@@ -72,9 +73,9 @@ function setStaysSuspended(state: DeletionsState, staysSuspended: boolean): void
 }
 
 const handlers: EventHandlers<DeletionsState> = {
-  DeletionDeferred(state, { asOf, postId, wasSuspended = false }) {
+  DeletionDeferred(state, { asOf, postId, wasHidden = false }) {
     if (postId) (state.deferredPosts ??= new IdSet()).add(postId);
-    else state.deferredDeletion = { asOf, staysSuspended: wasSuspended };
+    else state.deferredDeletion = { asOf, staysSuspended: wasHidden };
   },
   DeletionCanceled: (state) => (state.deferredDeletion = null),
   AccountRestored: (state) => (state.deferredDeletion = null),

@@ -17,8 +17,8 @@ export const deletionEvents = {
       asOf: field.integer,
       /** Absent if the stream's user or channel is deleted. */
       postId: field.id(parsePostId).optional(),
-      /** The account was suspended before, and stays so if a row cancels the deletion. */
-      wasSuspended: field.flag,
+      /** The account was suspended, or a manager had removed the post. Canceling the deletion does not undo that. */
+      wasHidden: field.flag,
     },
     affects: [],
     ifUndone: 'harmless',
