@@ -57,9 +57,10 @@ export function createFingerprinter(): (text: string) => Buffer {
 }
 
 /** Returns a UUIDv7 whose random bits are a hash. `time` is the post's original timestamp in milliseconds, if the file has one. */
-export function importedPostId(author: string, fingerprint: Buffer, time: number = undatedPostTime): PostId {
+export function importedPostId(author: string, fingerprint: Buffer, time?: number): PostId {
   const bytes = Buffer.alloc(16);
-  bytes.writeUIntBE(time, 0, 6);
+  // One real date is also the mark of an undated post, so it moves by a millisecond.
+  bytes.writeUIntBE(time === undatedPostTime ? time + 1 : (time ?? undatedPostTime), 0, 6);
   hash('post-id', author, fingerprint.toString('latin1')).copy(bytes, 6, 0, 10);
   bytes[6] = (bytes[6]! & 0x0f) | 0x70;
   bytes[8] = (bytes[8]! & 0x3f) | 0x80;

@@ -129,7 +129,8 @@ export async function checkFiles(files: ImportFiles, context: CheckContext): Pro
     // A public account could be followed by anyone on its old server too, so its followers-only posts reach no wider audience here.
     if (locked === false) state.privateAuthors.delete(owner);
     if (locked) state.privateAuthors.set(owner, state.privateAuthors.get(owner) ?? '');
-    reading.ignored.add(folder.path, 'files', findIgnoredFiles(network, folder));
+    // The neighbors of a single table are no part of its archive.
+    if (!/\.csv$/i.test(archive!.path)) reading.ignored.add(folder.path, 'files', findIgnoredFiles(network, folder));
     if (network === 'activitypub' || network === 'starling')
       unsupported.push(...(await countUnimported(folder, files.messages !== undefined, context)));
   }

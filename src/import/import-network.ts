@@ -23,9 +23,11 @@ import { commandRequest } from './sending/send-commands.ts';
 import { createUserIds, handleOf } from './users.ts';
 import type { Ignored } from './columns/ignored.ts';
 import { createAccounts } from './people/accounts.ts';
+import { digestOfTables } from './people/file-origins.ts';
 import { withoutNamesakes } from './people/mentions.ts';
 import { planUsers } from './people/plan-users.ts';
 import { addressRecording, registration } from './people/register.ts';
+import { narrowEarlierPosts } from './narrow-posts.ts';
 import { withRedatedIds } from './redated-posts.ts';
 import type { CheckContext } from './user-index.ts';
 
@@ -65,6 +67,8 @@ export interface ImportSummary {
   readonly examples?: Readonly<Record<string, readonly string[]>>;
   /** Tweets that became followers-only, because nothing says that they were public. */
   readonly presumedPrivate?: number;
+  /** Posts that the files would make public, but that an earlier import made followers-only. */
+  readonly stayPrivate?: number;
   readonly elapsedMs: number;
 }
 
@@ -104,8 +108,8 @@ export async function importCheckedFiles(
 ): Promise<Omit<ImportSummary, 'elapsedMs'>> {
   const { namespace } = context;
   const { follows, userIndex, postCount, reactions, reactionCount, leftOut } = files;
-  const localAccounts = createAccounts(context, request);
-  const plan = await planUsers(files, request, localAccounts);
+  const localAccounts = createAccounts(context, request, digestOfTables(files));
+  const plan = await planUsers(files, localAccounts);
   const { users, existing } = plan;
   const hasDates = files.posts?.format === 'table' && (files.posts.date ?? files.posts.unusedDateAt) !== undefined;
   const earlierTables = hasDates && existing.size > 0 ? await context.readModels?.() : undefined;
@@ -136,7 +140,7 @@ export async function importCheckedFiles(
     statusProbe: (user) => commandRequest(commandIdOf('ask', handleOf(user)), { type: 'UpdateProfile' }),
   });
   // Somebody may have signed up with one of the names in the meantime.
-  if (registered.repeated > users.filter((user) => existing.has(user)).length) await planUsers(files, request, localAccounts);
+  if (registered.repeated > users.filter((user) => existing.has(user)).length) await planUsers(files, localAccounts);
   const { users: unrecorded, toCommand: recordAddress } = addressRecording(plan, localAccounts);
   if (unrecorded.length > 0)
     await send({ name: 'users', total: unrecorded.length, items: inBatches(unrecorded), userOf: (user) => user, toCommand: recordAddress });
@@ -188,6 +192,7 @@ export async function importCheckedFiles(
       }),
     );
   }
+  if (posts !== undefined && existing.size > 0) await narrowEarlierPosts(readLinked(posts, new Map()), importer, context);
   let reacted = emptyResult;
   if (reactions !== undefined)
     reacted = await send({
@@ -226,6 +231,7 @@ export async function importCheckedFiles(
     leftOut: sumByReason(allLeftOut),
     ...(warnings.length > 0 && { warnings: sumByReason(warnings) }),
     ...(warnings.length + allLeftOut.length > 0 && { examples: examplesByReason([...warnings, ...allLeftOut]) }),
+    ...(earlier?.stayPrivate && { stayPrivate: earlier.stayPrivate }),
     ...noticesAbout({ ...files, posts }),
   };
 }

@@ -20,6 +20,7 @@ export interface LinkedPost extends ImportedPost {
   readonly editedAt: number | undefined;
   /** An earlier import is known to have created this post. */
   readonly exists: boolean;
+  readonly isPresumedPrivate: boolean;
   readonly isReply: boolean;
   /** Each of these is undefined if the referenced post is not in the file. */
   readonly parent: ImportedPost | undefined;
@@ -49,6 +50,7 @@ export async function* withLinks(
         line,
         editedAt,
         exists: existingId !== undefined,
+        isPresumedPrivate: post.isPresumedPrivate ?? false,
         isReply: replyTo !== undefined,
         postId,
         parent,

@@ -63,7 +63,7 @@ export function parseDetailCells(row: Row, columns: DetailColumns): PostDetails 
   const words = cells('visibility').filter((text) => isFilled(text) || text === 'None');
   const word = words.find((text) => parseAudience(text) === undefined);
   if (word !== undefined)
-    return `the visibility ${quote(word)} is not supported: change it to public, unlisted or followers, or skip such posts with --skip-values COLUMN=VALUE`;
+    return `the visibility ${quote(word)} is not supported: change it to public, unlisted or followers, or skip such posts with --skip-values ${quote(`visibility=${word}`)}`;
   const stated = words.map(parseAudience);
   const narrowest = (['followers', 'unlisted'] as const).find((audience) => stated.includes(audience)) ?? 'public';
   const details = toPostDetails(isSet('protected') ? 'followers' : narrowest, cell('warning'), isSet('sensitive'));

@@ -35,6 +35,8 @@ export interface Post extends Links, PostImages {
   readonly unusedTime?: number;
   readonly editedAt?: number;
   readonly details?: PostDetails;
+  /** It becomes followers-only, because nothing says that it was public. */
+  readonly isPresumedPrivate?: true;
   /** Set only for rows with images. */
   readonly line?: number;
   /** The id assigned by an earlier import. */
@@ -54,8 +56,6 @@ export interface ArchivePost extends Post {
   readonly isLongTweet?: true;
   /** It was for all members of a members-only site, and becomes followers-only. */
   readonly isNarrowed?: true;
-  /** It becomes followers-only, because nothing says that it was public. */
-  readonly isPresumedPrivate?: true;
 }
 
 /** A text file with one post per line, a table, or personal archives. */
@@ -88,7 +88,7 @@ export interface PostsTable extends TextFile {
   /** The columns that a row of the wrong length must have a value in. */
   readonly guards?: readonly number[];
   /** The column in which rows must state their audience, unless the operator has said what an empty cell means. */
-  readonly unclearIfEmpty?: string | undefined;
+  readonly unclearIfEmpty?: { readonly column: string; readonly mayInherit: boolean } | undefined;
   /** The column with the original dates, and the latest date that it may contain. The posts then become history. */
   readonly date?: { readonly at: number; readonly now: number } | undefined;
   /** The column with dates that the operator has chosen not to keep. */
@@ -184,15 +184,16 @@ async function* withoutExcluded(
 }
 
 /** An empty cell does not mean "public" in a row of an author whom the file makes private, or if other rows say both "public" and "followers". */
-function createAudienceCheck({ path, unclearIfEmpty: column }: PostsTable): (post: Post, lacksAudience: boolean) => void {
+function createAudienceCheck({ path, unclearIfEmpty }: PostsTable): (post: Post, lacksAudience: boolean) => void {
   const [privateAuthors, unclearAuthors] = [new Set<Post['author']>(), new Set<Post['author']>()];
   let statesPublic = false;
   return ({ author, details }, lacksAudience) => {
-    if (column === undefined || author === undefined) return;
+    if (unclearIfEmpty === undefined || author === undefined) return;
+    const { column, mayInherit } = unclearIfEmpty;
     if (details?.visibility === 'followers') privateAuthors.add(author);
     else if (lacksAudience) unclearAuthors.add(author);
     else statesPublic = true;
-    const isOfPrivateAuthor = privateAuthors.has(author) && unclearAuthors.has(author);
+    const isOfPrivateAuthor = mayInherit && privateAuthors.has(author) && unclearAuthors.has(author);
     if (!isOfPrivateAuthor && !(statesPublic && privateAuthors.size > 0 && unclearAuthors.size > 0)) return;
     const row = isOfPrivateAuthor
       ? `a row of ${quote(handleOf(author))}, whose account other rows make private`

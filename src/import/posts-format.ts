@@ -93,11 +93,12 @@ export async function openPosts(
   };
 }
 
-/** An empty `followers_only` plainly means "no", whereas an empty `visibility` may mean "as the account". */
-function findUnclearIfEmpty({ layout, details }: PostsTable, { chosenValues }: ReadContext): string | undefined {
+function findUnclearIfEmpty({ layout, details }: PostsTable, { chosenValues }: ReadContext): PostsTable['unclearIfEmpty'] {
   const names = [...(details?.visibility ?? []), ...(details?.protected ?? [])].map((at) => layout.header![at]!.trim());
   if (names.some((name) => chosenValues?.isKept(name, ''))) return undefined;
-  return names.find((name) => !normalizeName(name).endsWith('followers only'));
+  // Beside only "true", an empty `followers_only` plainly means "no", whereas an empty `visibility` may mean "as the account".
+  const inherited = names.find((name) => !normalizeName(name).endsWith('followers only'));
+  return names[0] === undefined ? undefined : { column: inherited ?? names[0], mayInherit: inherited !== undefined };
 }
 
 function findDateColumn(file: PostLines | PostsTable, name: string): PostsTable['date'] {

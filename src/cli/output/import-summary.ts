@@ -31,8 +31,11 @@ export function* summaryLines(summary: ImportSummary, args: ImportFlags): Genera
   if (args.report !== undefined) yield `The full list of skipped items is in ${args.report}.`;
   else if ([...leftOut, ...warnings].some(({ what, count }) => count > (examples[what]?.length ?? count)))
     yield 'For the full list, run the import again with --report FILE.';
-  if (summary.presumedPrivate)
-    yield `${describePresumed(summary.presumedPrivate)} They are followers-only. To publish them instead, undo the import with "starling recover", and repeat it with --public.`;
+  if (summary.presumedPrivate) yield `${describePresumed(summary.presumedPrivate)} Without --public, such tweets become followers-only.`;
+  if (summary.stayPrivate)
+    yield `An earlier import made ${counted(summary.stayPrivate, 'post')} followers-only, which another import cannot change.`;
+  if (summary.presumedPrivate ?? summary.stayPrivate)
+    yield 'To publish them after all, go back to before that import with "starling recover … --undo-restrictions by:import", which loses all later posts, and import them with --public.';
   if (users > knownUsers && args.password === undefined)
     yield 'The new users cannot log in yet. To set a password, run "starling user password HANDLE".';
 }
@@ -51,8 +54,8 @@ export function* previewLines(preview: Preview, args: ImportFlags): Generator<st
   if (leftOut.some(({ what }) => what === skipReasons.tooLong))
     yield `A dry run assumes the default post length of ${limits.postGraphemesMax} characters for posts that are dated today. The import uses your site's.`;
   yield* ignoredLines('Would ignore', preview);
-  if (preview.presumedPrivate) yield `${describePresumed(preview.presumedPrivate)} They would be followers-only, unless you add --public.`;
-  yield 'Nothing was written. A dry run does not read images, and does not check which users and posts already exist.';
+  if (preview.presumedPrivate) yield `${describePresumed(preview.presumedPrivate)} Without --public, such tweets become followers-only.`;
+  yield 'Nothing was written. A dry run does not read images, and does not check which users and posts already exist. The import asks before it uses an existing account.';
 }
 
 function formatTotals({ users, follows, posts }: Preview): string {

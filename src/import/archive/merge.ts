@@ -80,7 +80,7 @@ export async function mergeArchives(
     isHistory,
     posts: posts.toSorted((one, other) => one.time! - other.time! || compareIds(one.id, other.id)),
     omitted,
-    accounts: archives.map(({ account, owner, folder, network, server, username }) => ({
+    accounts: archives.map(({ account, owner, folder, network, server, accountId, username }) => ({
       ...account,
       ...(followersOnly && { locked: true }),
       profile:
@@ -95,6 +95,7 @@ export async function mergeArchives(
       folder,
       network,
       server,
+      accountId,
       formerName: username?.toLowerCase(),
     })),
     leftOut: [...leftOut, ...archives.flatMap((archive) => archive.leftOut)],

@@ -95,6 +95,7 @@ function createRowParser(folder: Folder, file: InputFile, header: Row, reading: 
     const statesAudience = [...(columns?.visibility ?? []), ...(columns?.protected ?? [])].some((at) => isFilled(row[at]));
     return {
       ...parseTweet(tweet, folder, noLongTweets)!,
+      time,
       url: tweetUrl(id),
       tableKey: text,
       ...(details && { details }),

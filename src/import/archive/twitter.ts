@@ -81,6 +81,7 @@ export async function readTwitterArchive(folder: Folder, reading: ReadContext, s
     folder,
     network: 'twitter',
     server: 'twitter.com',
+    accountId: asString(account['accountId']),
     username: asString(account['username']),
     posts: [...posts.values()].map((post) => withLastVersions(withAudience(post), lastVersions)),
     account: { ...emptyAccount, profile, ...(locked && { locked }) },

@@ -2,14 +2,15 @@ import { hash } from 'node:crypto';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { type CommandId, userIdOf, userStreamOf } from '../../events/ids.ts';
 import type { Handle } from '../../platform/handle.ts';
-import { createCommandIds } from '../authors.ts';
+import { createCommandIds, isImportCommandId } from '../authors.ts';
 import type { ImportFiles } from '../check-files.ts';
 import type { ImportContext } from '../context.ts';
 import { type FileUser, handleOf } from '../users.ts';
 import { type PersonOrigin, tableOrigin } from './origin.ts';
 
 // The same username here and in a file does not make the same person. An import records an account's origin in the id of a command, which the
-// log keeps forever. An existing account matches a person only if it has their origin, or if the operator names it.
+// log keeps forever. An existing account matches a person only if it has their origin, or if the operator names it. An account from a table
+// matches a table of other people too, but only until somebody uses it.
 
 /** `named`: only the operator's word connects the account with the person. `namesake`: nothing does. */
 export type Match = 'absent' | 'same' | 'named' | 'namesake' | 'deleted';
@@ -18,28 +19,40 @@ export interface Accounts {
   /** The id of the command that gives an account this origin. */
   commandIdOf(handle: Handle, origin: PersonOrigin): CommandId;
   match(handle: Handle, origins: readonly PersonOrigin[]): Promise<Match>;
+  /** The account of the person with this address, if the operator has named it. It may have another handle than they had. */
+  findNamed(origin: PersonOrigin): Promise<Handle | undefined>;
   /** Leaves out the users who have no account. */
   matchAll(users: readonly FileUser[], originsOf: (user: FileUser) => readonly PersonOrigin[]): Promise<Map<FileUser, Match>>;
 }
 
 const concurrentReads = 64;
 
-export function createAccounts(context: ImportContext, { author, sameUsers = [] }: ImportFiles): Accounts {
+export function createAccounts(context: ImportContext, { author, sameUsers = [] }: ImportFiles, tablesDigest: string): Accounts {
   const { log, namespace, signal } = context;
   const idOf = createCommandIds(namespace);
   const named = new Set([author ?? [], sameUsers === 'all' ? [] : sameUsers].flat().map(handleOf));
   // An address is personal data, which a command id must not contain.
   const commandIdOf: Accounts['commandIdOf'] = (handle, origin) =>
-    idOf('register', handle, ...(origin === tableOrigin ? [] : [hash('sha256', `${namespace} ${origin}`, 'base64url').slice(0, 22)]));
+    idOf(
+      'register',
+      handle,
+      ...(origin === tableOrigin ? [tableOrigin, tablesDigest] : [hash('sha256', `${namespace} ${origin}`, 'base64url').slice(0, 22)]),
+    );
+  // Earlier releases recorded no origin.
+  const isFromTable = (handle: Handle, id: CommandId | undefined) =>
+    id === idOf('register', handle) || id?.startsWith(idOf('register', handle, tableOrigin, '')) === true;
 
   async function match(handle: Handle, origins: readonly PersonOrigin[]): Promise<Match> {
+    const unproven = sameUsers === 'all' || named.has(handle) ? 'named' : 'namesake';
     let found: Match = 'absent';
     for await (const commits of log?.read(userStreamOf(userIdOf(handle, namespace))) ?? []) {
       const ids = origins.map((origin) => commandIdOf(handle, origin));
       for (const { metadata, events } of commits) {
         if (metadata && ids.includes(metadata.commandId)) return 'same';
         if (events.some(({ type }) => type === 'AccountDeleted')) return 'deleted';
-        if (events[0].type === 'UserRegistered') found = sameUsers === 'all' || named.has(handle) ? 'named' : 'namesake';
+        if (events[0].type === 'UserRegistered')
+          found = origins.includes(tableOrigin) && isFromTable(handle, metadata?.commandId) ? 'same' : unproven;
+        else if (!metadata || !isImportCommandId(metadata.commandId)) found = unproven;
       }
     }
     return found;
@@ -48,6 +61,10 @@ export function createAccounts(context: ImportContext, { author, sameUsers = [] 
   return {
     commandIdOf,
     match,
+    async findNamed(origin) {
+      for (const handle of named) if ((await match(handle, [origin])) === 'same') return handle;
+      return undefined;
+    },
     async matchAll(users, originsOf) {
       const matches = new Map<FileUser, Match>();
       for (let done = 0; done < users.length; done += concurrentReads) {

@@ -1,7 +1,7 @@
 /** Who a person in the files is: their address on the server that an archive comes from, or `tableOrigin`. */
 export type PersonOrigin = string;
 
-/** A table knows people only by name, so all tables share one origin. */
+/** A table knows people only by name. See `createAccounts` for when two tables mean the same person. */
 export const tableOrigin: PersonOrigin = 'table';
 
 /** RFC 2606 reserves `.invalid`, so this never names a real person. */

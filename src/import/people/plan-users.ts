@@ -1,4 +1,4 @@
-import type { CheckedFiles, ImportFiles } from '../check-files.ts';
+import type { CheckedFiles } from '../check-files.ts';
 import { ImportFailed } from '../import-failed.ts';
 import { hasAuthors } from '../posts-file.ts';
 import type { UserIndex } from '../user-index.ts';
@@ -22,14 +22,14 @@ export interface UsersPlan {
  * Decides which accounts the import may act as. It writes nothing.
  * @throws {ImportFailed} if one of them belongs to a namesake.
  */
-export async function planUsers(files: CheckedFiles, request: ImportFiles, accounts: Accounts): Promise<UsersPlan> {
+export async function planUsers(files: CheckedFiles, accounts: Accounts): Promise<UsersPlan> {
   const { userIndex, newcomers, messages } = files;
   const users = newcomers.length === 0 ? userIndex.users : [...userIndex.users, ...newcomers];
   const originsOf = createOrigins(files);
   const senders = [...new Set(messages.map(({ from }) => from))];
   const existing = await accounts.matchAll([...users, ...senders], originsOf);
   const namesakes = [...existing].flatMap(([user, match]) => (match === 'namesake' ? handleOf(user) : []));
-  if (namesakes.length > 0) throw namesakesFound(namesakes, request);
+  if (namesakes.length > 0) throw namesakesFound(namesakes);
 
   const mentioned = await accounts.matchAll([...files.privatelyMentioned], () => [tableOrigin]);
   const isDrawn = (_: unknown, at: number) => existing.get(userIndex.users[at]!) !== 'named';
@@ -47,14 +47,12 @@ export async function planUsers(files: CheckedFiles, request: ImportFiles, accou
 
 const listedMax = 20;
 
-function namesakesFound(handles: readonly string[], { follows, reactions }: ImportFiles): ImportFailed {
+function namesakesFound(handles: readonly string[]): ImportFailed {
   const listed = handles.slice(0, listedMax);
   const names = `${listed.join(', ')}${handles.length > listedMax ? ` and ${handles.length - listedMax} more` : ''}`;
-  const rename =
-    handles.length === 1 && (follows ?? reactions) === undefined ? ', or import an archive under another name with --author HANDLE' : '';
   return new ImportFailed(
     'REFUSED',
     `nothing was posted, because these usernames in the files belong to existing accounts, which may be other people's: ${names}. ` +
-      `If they are the same people, add --same-users ${handles.length > listedMax ? 'all' : listed.join(',')}. Otherwise, rename them in a table${rename}`,
+      `If they are the same people, add --same-users ${handles.length > listedMax ? 'all' : listed.join(',')}. Otherwise, rename them in a table, or import their archives separately with --author NEW_HANDLE`,
   );
 }

@@ -41,6 +41,8 @@ export interface Origin {
   readonly folder: Folder;
   readonly network: 'twitter' | 'starling' | 'activitypub' | 'api';
   readonly server: string | undefined;
+  /** The owner's id on a server where a username can pass to someone else. */
+  readonly accountId?: string | undefined;
 }
 
 export interface ArchivedAccount extends AccountData, Origin {

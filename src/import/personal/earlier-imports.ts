@@ -1,6 +1,6 @@
 import { live } from '../../network/model/sql/live-schema.ts';
-import { isPublicOrUnlisted, isPublic } from '../../network/content/posts/details.ts';
-import type { PostId } from '../../network/model/values/post-id.ts';
+import { isPublicOrUnlisted } from '../../network/content/posts/details.ts';
+import { type PostId, undatedPostTime } from '../../network/model/values/post-id.ts';
 import { plainArray } from '../../projections/postgres/database.ts';
 import { skipReasons } from '../archive/archived-post.ts';
 import { createFingerprinter, importedPostId } from '../authors.ts';
@@ -14,18 +14,19 @@ import { withOwnPosts } from './own-posts.ts';
 export interface EarlierImports {
   /** Previously imported posts have an `existingId`, even if they have since been deleted. */
   readonly archive: PostsArchive;
-  /** Posts that an earlier import published and this one would not. An import never deletes, so the operator has to decide. */
+  /** Posts that an earlier import published and this one would leave out. An import never deletes, so the operator has to decide. */
   readonly warnings: readonly Skipped[];
+  /** The number of followers-only posts that this import would have made public. */
+  readonly stayPrivate: number;
 }
 
-/** `closed` (followers-only) and `unlisted` are null for a deleted post. */
+/** `closed` (followers-only) is null for a deleted post. */
 interface ExistingPost {
   readonly id: PostId;
   readonly closed: boolean | null;
-  readonly unlisted: boolean | null;
 }
 
-const select = `select entries.post_id as id, posts.closed, posts.unlisted
+const select = `select entries.post_id as id, posts.closed
   from ${live}.entries left join ${live}.posts on posts.id = entries.post_id where entries.post_id = any($1::uuid[]) and not entries.reposted`;
 const batchSize = 1_000;
 
@@ -34,19 +35,22 @@ export async function findEarlierImports(archive: PostsArchive, context: ImportC
   const database = await context.readModels?.();
   if (database === undefined) {
     // Actors detect a repeated post id, but a post that was imported from a table had a different id.
-    if (archive.posts.every(({ tableKey }) => tableKey === undefined)) return { archive, warnings: [] };
+    if (archive.posts.every(({ tableKey }) => tableKey === undefined)) return { archive, warnings: [], stayPrivate: 0 };
     throw new ImportFileError(archive.path, undefined, 'cannot be checked for duplicates on a node without a database: set DATABASE_URL');
   }
   const tableFingerprintOf = createFingerprinter();
   function possibleIds({ author, id, time, tableKey }: ArchivePost): PostId[] {
     const handle = handleOf(author);
-    const dated = importedPostId(handle, createFingerprinter()(`${handle}\n${id}`), time);
-    if (tableKey === undefined) return [dated];
+    const own = createFingerprinter()(`${handle}\n${id}`);
+    // Earlier releases stored a post from this very moment as undated.
+    const dated = [importedPostId(handle, own, time), ...(time === undatedPostTime ? [importedPostId(handle, own)] : [])];
+    if (tableKey === undefined) return dated;
     const fingerprint = tableFingerprintOf(`${handle}\n${tableKey}`);
-    return [dated, importedPostId(handle, fingerprint), importedPostId(handle, fingerprint, time)];
+    return [...dated, importedPostId(handle, fingerprint), importedPostId(handle, fingerprint, time)];
   }
   const all = [...archive.posts, ...archive.omitted.filter(({ time }) => time !== undefined)];
   const warnings: Skipped[] = [];
+  let stayPrivate = 0;
   for (let from = 0; from < all.length; from += batchSize) {
     context.signal.throwIfAborted();
     const ids = all.slice(from, from + batchSize).map(possibleIds);
@@ -58,11 +62,12 @@ export async function findEarlierImports(archive: PostsArchive, context: ImportC
       if (existing === undefined) continue;
       const post = all[from + index]!;
       all[from + index] = { ...post, existingId: existing.id };
+      if (existing.closed && post.leftOut === undefined && isPublicOrUnlisted(post.details)) stayPrivate++;
       const warning = warningAbout(post, existing);
       if (warning) warnings.push(skippedItem(warning, existing.id));
     }
   }
-  return { archive: await withOwnPosts({ ...archive, posts: all.slice(0, archive.posts.length) }, context), warnings };
+  return { archive: await withOwnPosts({ ...archive, posts: all.slice(0, archive.posts.length) }, context), warnings, stayPrivate };
 }
 
 /** The owners whose accounts need not become private, because an earlier import has decided the audience of all their tweets. */
@@ -72,14 +77,10 @@ export function findSettledOwners({ accounts, posts }: PostsArchive): FileUser[]
   return accounts.flatMap(({ owner, locked }) => (locked || authors.has(owner) ? [] : owner));
 }
 
-function warningAbout({ leftOut, details, isPresumedPrivate }: ArchivePost, { closed, unlisted }: ExistingPost): string | undefined {
+function warningAbout({ leftOut }: ArchivePost, { closed }: ExistingPost): string | undefined {
   if (closed === null) return undefined;
   if (leftOut === skipReasons.outdated) return 'outdated versions of edited tweets that an earlier import published';
-  const isWider =
-    leftOut === skipReasons.circle ||
-    leftOut === skipReasons.community ||
-    leftOut === skipReasons.deleted ||
-    leftOut === skipReasons.direct ||
-    (!isPresumedPrivate && ((!isPublicOrUnlisted(details) && !closed) || (!isPublic(details) && !unlisted)));
+  if (leftOut === skipReasons.repost) return 'retweets that an earlier import published as posts';
+  const isWider = [skipReasons.circle, skipReasons.community, skipReasons.deleted, skipReasons.direct].some((reason) => reason === leftOut);
   return isWider ? 'posts that an earlier import published to a wider audience' : undefined;
 }

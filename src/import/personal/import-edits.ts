@@ -24,11 +24,15 @@ const select = `select author_id as author, text, content_warning as warning, se
     coalesce(edit_count, 0)::int as edits, coalesce(edited_at, case when history then 0 else created_at end)::float8 as "changedAt"
   from ${live}.posts where id = $1`;
 
-/** Updates previously imported posts whose archived version is newer, and completes long tweets that were truncated. */
+/** Updates previously imported posts whose archived version is newer, and corrects those that an earlier release misread. */
 export async function importEdits({ posts }: PostsArchive, importer: ItemImporter, context: ImportContext): Promise<void> {
   for (const { id, url, time, editedAt = 0 } of posts)
     if (editedAt > time!) importer.skipItem('histories of edited posts, since the archive has only the last version', url ?? id);
-  const edited = posts.filter(({ existingId, editedAt, isLongTweet }) => existingId && (editedAt ?? isLongTweet));
+  const edited = posts.flatMap((post) => {
+    // It truncated long tweets, and read some archives as tables, whose mentions refer to local users.
+    const wasMisread = post.isLongTweet ?? post.tableKey !== undefined;
+    return post.existingId && (post.editedAt ?? wasMisread) ? { ...post, wasMisread } : [];
+  });
   if (edited.length === 0) return;
   const database = await context.readModels?.();
   if (database === undefined) return;
@@ -39,13 +43,13 @@ export async function importEdits({ posts }: PostsArchive, importer: ItemImporte
     text,
     time,
     editedAt = time!,
-    isLongTweet,
+    wasMisread,
     details: { contentWarning, language, sensitive } = {},
   } of edited) {
     const postId = existingId!;
     const [stored] = await database.query<StoredPost>({ text: select, values: [postId] });
     if (stored === undefined || (stored.text === text && stored.warning === (contentWarning ?? null))) continue;
-    if (editedAt <= stored.changedAt && !(isLongTweet && stored.edits === 0)) {
+    if (editedAt <= stored.changedAt && !(wasMisread && stored.edits === 0)) {
       importer.skipItem('edits from before the post was imported or last edited here', url ?? id);
       continue;
     }

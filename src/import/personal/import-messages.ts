@@ -16,6 +16,11 @@ import type { Accounts, Match } from '../people/accounts.ts';
 import { addressOf, type PersonOrigin } from '../people/origin.ts';
 import type { ItemImporter } from './item-importer.ts';
 
+interface Recipient {
+  readonly handle: Handle;
+  readonly match: Match;
+}
+
 const messagesPerReport = 64;
 
 /** Imports direct messages sequentially to preserve their order. It never registers a missing participant. */
@@ -29,15 +34,14 @@ export async function importMessages(
   if (database === undefined) return importer.skip('messages, since this node has no database', messages.length);
   const uploader = messages.some(({ images }) => images.length > 0) ? await context.openUploader?.() : undefined;
   const reportProgress = (done: number) => context.report({ phase: 'messages', done, total: messages.length, unit: 'commands' });
-  const matches = new Map<PersonOrigin, Match>();
-  /** Call it only for recipients who have an account, whose match cannot change. */
-  async function findNamesake({ to, server }: ArchivedMessage): Promise<Handle | undefined> {
-    for (const handle of to) {
-      const origin = addressOf(handle, server);
-      if (!matches.has(origin)) matches.set(origin, await accounts.match(handle, [origin]));
-      if (matches.get(origin) === 'namesake') return handle;
+  const recipients = new Map<PersonOrigin, Recipient>();
+  async function findRecipient(formerName: Handle, server: string | undefined): Promise<Recipient> {
+    const origin = addressOf(formerName, server);
+    if (!recipients.has(origin)) {
+      const handle = (await accounts.findNamed(origin)) ?? formerName;
+      recipients.set(origin, { handle, match: await accounts.match(handle, [origin]) });
     }
-    return undefined;
+    return recipients.get(origin)!;
   }
   for (const [at, message] of messages.entries()) {
     context.signal.throwIfAborted();
@@ -46,15 +50,20 @@ export async function importMessages(
     const existing = await database.query({ text: `select from ${live}.sent_messages where id = $1`, values: [messageId] });
     if (existing.length > 0) continue;
     const from = userIdOf(message.from, context.namespace);
-    const to = message.to.map((handle) => userIdOf(handle, context.namespace));
+    const found = await Promise.all(message.to.map((handle) => findRecipient(handle, message.server)));
+    const to = found.map(({ handle }) => userIdOf(handle, context.namespace));
     const skipReason = await findSkipReason(database, from, to);
     if (skipReason !== undefined) {
       importer.skip(skipReason);
       continue;
     }
-    const namesake = await findNamesake(message);
+    // An account that was absent at first may have been registered by anyone since.
+    const namesake = found.find(({ match }) => match === 'namesake' || match === 'absent');
     if (namesake !== undefined) {
-      importer.skipItem('messages to an account that may be a namesake: if it is the same person, add --same-users HANDLE', namesake);
+      importer.skipItem(
+        "messages to an account that may be a namesake: name the recipient's own account with --same-users",
+        namesake.handle,
+      );
       continue;
     }
     const media = await storeImages(message, from, uploader, importer);

@@ -11,6 +11,7 @@ export type PersonalKind =
   | 'list member'
   | 'followed hashtag'
   | 'edit'
+  | 'narrower audience'
   | 'message'
   | 'follow'
   | 'follow option'

@@ -1,6 +1,9 @@
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { outbox, postsOn, runImport, tweet, twitterFile, writeFiles, writeFolder, zipped, type Files } from '../../support/archives.ts';
+import { userIdOf } from '../../../src/events/ids.ts';
+import type { Handle } from '../../../src/platform/handle.ts';
+import { directWrites } from '../../support/direct-writes.ts';
 import { readAll } from '../../support/whole-log.ts';
 import { signUp, type UserClient } from '../../support/user-client.ts';
 import { startWholeSystem, type WholeSystem } from '../../support/whole-system.ts';
@@ -78,6 +81,33 @@ describe('an existing account with the same username', () => {
     expect(await commitCount()).toBe(before);
   });
 
+  test('does not keep a person who was imported under another name from getting their messages', async () => {
+    await importExport(exportOf('ben', 'moved.example'), { author: 'ben2' });
+    expect((await importExport(exportOf('ava', 'moved.example', 'ben'), { sameUsers: 'ben2' })).added).toEqual({ message: 1 });
+    const sent = (await readAll(system.node.log)).flatMap(({ events }) => events).findLast(({ type }) => type === 'MessageSent');
+    expect(sent).toMatchObject({ to: [userIdOf('ben2' as Handle, system.node.log.namespace)] });
+  });
+
+  test('that came from a table matches a table of other people only until somebody uses it', async () => {
+    await importFile('posts.csv', 'author,text\nwil,One\nxia,Two\n');
+    await importFile('posts.csv', 'author,text\nwil,Three\n');
+    await directWrites(system.node).send('wil', { type: 'UpdateProfile', bio: 'This is me' });
+    await expect(importFile('posts.csv', 'author,text\nwil,I resign\n')).rejects.toThrow('add --same-users wil.');
+    expect(await importFile('posts.csv', 'author,text\nxia,Two\nwil,Four\n')).toMatchObject({ posts: 2, repeated: 1 });
+  });
+
+  test('is not matched by the later owner of a Twitter username', async () => {
+    const importAs = async (accountId: string) =>
+      runImport(system, {
+        posts: await writeFolder({
+          'tweets.js': twitterFile(tweet(1, 'Hi')),
+          'account.js': twitterFile({ account: { username: 'tara', accountId } }),
+        }),
+      });
+    await importAs('111');
+    await expect(importAs('999')).rejects.toThrow('add --same-users tara.');
+  });
+
   test('is never drawn as an author, and naming it for one table does not open it to the next', async () => {
     const follows = await writeFiles({ 'follows.csv': 'hal,ben\nivy,ben\nben,hal\n' });
     const lines = Array.from({ length: 30 }, (_, at) => `Anonymous ${at}`).join('\n');
@@ -148,8 +178,31 @@ describe('tweets', () => {
   test('in the ZIP of an older archive are found, and not doubled after an import as a table', async () => {
     await importFile('tweets.csv', table, { author: 'tom', postsFormat: 'table' });
     const posts = join(await writeFolder({ 'old.zip': await zipped({ 'tweets.csv': table, 'index.html': '' }) }), 'old.zip');
-    expect(await runImport(system, { posts, author: 'tom' })).toMatchObject({ posts: 1, repeated: 1 });
+    expect(await runImport(system, { posts, author: 'tom' })).toMatchObject({
+      posts: 1,
+      repeated: 1,
+      warnings: [{ what: expect.stringContaining('retweets') }],
+    });
   });
+
+  test('that an import as a table has shown to a namesake become unreadable with --followers-only', async () => {
+    await importFile('tweets.csv', table, { author: 'uli', postsFormat: 'table', dateColumn: 'none', skipValues: 'tweet_id=12' });
+    expect(await postsOn(ben, 'uli')).toHaveLength(1);
+    await importFile('tweets.csv', table, { author: 'uli', followersOnly: true });
+    expect(await postsOn(ben, 'uli')).toEqual([]);
+    expect(await importFile('tweets.csv', table, { author: 'uli', wasPublic: true })).toMatchObject({ stayPrivate: 1 });
+  });
+});
+
+test("a table's row narrows the post of an earlier import", async () => {
+  await importFile('posts.csv', 'author,text\nyan,Oops\nyan,Fine\n');
+  await importFile('posts.csv', 'author,text,visibility\nyan,Oops,followers\nyan,Fine,public\n');
+  expect(await postsOn(ben, 'yan')).toEqual([{ text: 'Fine' }]);
+});
+
+test('a post keeps the date that also marks undated posts', async () => {
+  await importFile('posts.csv', 'author,text,created_at\nzoe,New year,2020-01-01\n');
+  expect(await postsOn(ben, 'zoe', 'createdAt')).toEqual([{ createdAt: expect.stringMatching(/^2020-01-01T00:00:00/) }]);
 });
 
 test.for([

@@ -45,7 +45,7 @@ describe('a table of posts', () => {
     );
   });
 
-  test.for(['is_private', 'protected', 'deleted'])('stops at an empty %s beside true and false', async (column) => {
+  test.for(['is_private', 'protected', 'followers_only', 'deleted'])('stops at an empty %s beside true and false', async (column) => {
     const files = { 'posts.csv': `author,text,${column}\nada,one,true\nben,two,false\ncy,three,\n` };
     await expect(check(files)).rejects.toThrow(`--keep-values "${column}="`);
     expect((await check(files, parseImportArguments({ keepValues: `${column}=` }))).texts).toContain('three');

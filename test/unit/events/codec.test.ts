@@ -494,7 +494,7 @@ const version1: Record<
     subjects: ['ab'],
     isHeld: true,
   }),
-  DeletionDeferred: written('["DeletionDeferred",1,9,null,true]', { type: 'DeletionDeferred', asOf: 9, wasSuspended: true }),
+  DeletionDeferred: written('["DeletionDeferred",1,9,null,true]', { type: 'DeletionDeferred', asOf: 9, wasHidden: true }),
   DeletionCanceled: written('["DeletionCanceled",1]', { type: 'DeletionCanceled' }),
   DeletedReplyLinked: written(`["DeletedReplyLinked",1,"${postId}","${postId}",false]`, {
     type: 'DeletedReplyLinked',
