@@ -1,9 +1,9 @@
 import { expect } from 'vitest';
-import { gql, gqlResponse } from '../support/graphql-client.ts';
+import { gqlResponse } from '../support/graphql-client.ts';
 import { serverKey } from '../support/server-api.ts';
 import { signUp, userClient, type UserClient } from '../support/user-client.ts';
 
-// Starts a committee's thread and its link beside a node that knows neither followed threads nor a link's limit.
+// Starts a committee's thread and its link beside a node that can neither record a logout nor keep admissions in a revert.
 
 const patient = { timeout: 30_000 };
 
@@ -16,7 +16,9 @@ export interface Conversation {
 }
 
 const createLink = (channel: string, input: string) =>
-  `mutation { result: createChannelLink(input: { id: "${channel}" ${input} }) { link { code signUpsLeft } userErrors { code } } }`;
+  `mutation { result: createChannelLink(input: { id: "${channel}" ${input} }) { link { code } userErrors { code } } }`;
+const revert = (channel: string) =>
+  `mutation { result: revertChannelActions(input: { id: "${channel}" manager: "chair" since: "2020-01-01T00:00:00Z" }) { userErrors { code } } }`;
 const joinByLink = (code: string) => `mutation { result: joinChannelByLink(input: { code: "${code}" }) { userErrors { code } } }`;
 
 export async function startConversation(currentUrl: string, oldUrl: string): Promise<Conversation> {
@@ -27,32 +29,29 @@ export async function startConversation(currentUrl: string, oldUrl: string): Pro
   const { id: managerId } = (await manager.ask('{ viewer { id } }')).viewer;
   await server.act('setChannelRole', `id: "${channel}" user: "${managerId}" role: MANAGER`);
 
-  const { link } = (await manager.ask(createLink(channel, 'allowSignUp: true'))).result;
-  expect(link.signUpsLeft).toBe(0);
+  const { link } = (await manager.ask(createLink(channel, ''))).result;
   expect((await member.ask(joinByLink(link.code))).result.userErrors).toEqual([]);
   const thread = await member.post('The budget', { channel });
   await manager.post('We vote tonight', { inReplyTo: thread.id });
 
-  const unfollow = `mutation { unfollowThread(input: { id: "${thread.id}" }) { userErrors { code } } }`;
-  for (const document of [unfollow, createLink(channel, 'uses: 1')])
-    expect((await gqlResponse(currentUrl, document, {}, manager.token)).errors, document).toMatchObject([
-      { message: expect.stringMatching(/upgrade/) },
-    ]);
+  expect((await gqlResponse(currentUrl, revert(channel), {}, manager.token)).errors).toMatchObject([
+    { message: expect.stringMatching(/upgrade/) },
+  ]);
+  const [leaver] = await signUp(currentUrl, 'leaver');
+  await leaver.ask('mutation { logout { userErrors { code } } }');
+  await expect.poll(async () => (await gqlResponse(oldUrl, '{ viewer { id } }', {}, leaver.token)).errors, patient).toHaveLength(1);
   return { channel, thread: thread.id, code: link.code, manager, member };
 }
 
 export async function expectUpgradedConversation(url: string, { channel, thread, code, manager, member }: Conversation): Promise<void> {
   const [chair, treasurer] = [userClient(url, 'chair', manager.token), userClient(url, 'treasurer', member.token)];
   const [newcomer, latecomer] = await signUp(url, 'secretary', 'auditor');
-  expect(await gql(url, `{ invitationValid(code: "${code}") }`), 'the link has gained no power').toEqual({ invitationValid: false });
-  const readDefault = async () => (await chair.ask(`{ channel(id: "${channel}") { notifyDefault } }`)).channel.notifyDefault;
-  await expect.poll(readDefault, patient).toBe('NEW_MEMBERS');
+  await expect.poll(async () => (await gqlResponse(url, revert(channel), {}, manager.token)).errors, patient).toEqual([]);
   const limited = (await chair.ask(createLink(channel, 'uses: 1'))).result.link;
   expect((await newcomer.ask(joinByLink(limited.code))).result.userErrors).toEqual([]);
   expect((await latecomer.ask(joinByLink(limited.code))).result.userErrors).toHaveLength(1);
   expect((await latecomer.ask(joinByLink(code))).result.userErrors).toEqual([]);
 
-  await chair.post('Minutes', { channel });
   await newcomer.post('I vote yes', { inReplyTo: thread });
   const notifications = async (user: UserClient) =>
     (await user.ask('{ notifications(groupThreads: true) { edges { node { kind post { text } } } } }')).notifications.edges.map(
@@ -60,5 +59,4 @@ export async function expectUpgradedConversation(url: string, { channel, thread,
     );
   await expect.poll(() => notifications(treasurer), patient).toEqual(['THREAD I vote yes']);
   expect(await notifications(chair)).toEqual(['THREAD I vote yes']);
-  expect(await notifications(latecomer)).toEqual(['POST Minutes']);
 }

@@ -254,7 +254,12 @@ describe('an account export', () => {
 
     // The import keeps dates that are older than a day.
     await writeFile(join(path, 'outbox.json'), (await read('outbox.json')).replaceAll(/"published":"\d{4}/g, '"published":"2016'));
-    const imported = await run('import', { posts: join(path, 'outbox.json'), follows: join(path, 'follows.csv'), author: 'moved' });
+    const imported = await run('import', {
+      posts: join(path, 'outbox.json'),
+      follows: join(path, 'follows.csv'),
+      author: 'moved',
+      sameUsers: 'all',
+    });
     expect(imported).toMatchObject({ posts: 2, pictures: 1, follows: 1 });
     await system.caughtUp();
     const posts =

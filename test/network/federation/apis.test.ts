@@ -188,7 +188,7 @@ test('an export has addresses that work elsewhere, and can be imported despite r
   await run('export-user', { handle: 'ada', file });
   expect(readZip(file, 'blocked_accounts.csv')).toBe(`${eve.handle}\n`);
   expect(readZip(file, 'bookmarks.csv')).toBe(`${uri}\n`);
-  expect(JSON.stringify(await run('import', { messages: file }))).toContain('who has no account here');
+  expect(JSON.stringify(await run('import', { messages: file, sameUsers: 'all' }))).toContain('who has no account here');
 });
 
 describe('the federated timeline', () => {
