@@ -49,6 +49,7 @@ export function settingsPage(): string {
       ['Setting', 'If you omit it', 'To end it'],
       [
         ['`STARLING_BACKEND_ONLY`', 'It keeps its value, also in a restored site.', 'Set it to `false`.'],
+        ['`STARLING_OPERATORS`', 'The roles end, but nobody can sign up with the listed handles.', 'Set another list.'],
         [
           '`STARLING_INTERNET_ACCESS`, `STARLING_WEBHOOK_TYPES`, `STARLING_BACKUP_DAYS`, `STARLING_KEEP_DAYS`, `STARLING_REMOTE_CONTENT_DAYS`',
           'It keeps its value, also in a restored site.',

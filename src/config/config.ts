@@ -86,6 +86,8 @@ export interface Config {
   readonly name: string;
   /** The accounts that have the operator role. `everybody` makes the operations dashboard public, but gives nobody the role. */
   readonly operators: readonly Handle[] | 'everybody';
+  /** The `operators` of an earlier start, if this one has none. Nobody can sign up with them. */
+  readonly formerOperators?: readonly Handle[];
   /** Never log these. */
   readonly serverKeys: readonly string[];
   /** Whether Starling serves only another product, and nothing to anonymous clients. */

@@ -7,12 +7,14 @@ import { apiError } from './errors.ts';
 export class Operators {
   readonly #isDashboardPublic: boolean;
   readonly #configured: readonly UserId[];
+  readonly #former: readonly UserId[];
   /** The configured users who get the role. Undefined while that is being checked. */
   #eligible: readonly UserId[] | undefined;
   #appointed: readonly UserId[] | undefined;
   #named: readonly UserId[];
 
-  constructor(handles: readonly Handle[] | 'everybody', namespace: string) {
+  constructor(handles: readonly Handle[] | 'everybody', namespace: string, formerHandles: readonly Handle[] = []) {
+    this.#former = formerHandles.map((handle) => userIdOf(handle, namespace));
     this.#isDashboardPublic = handles === 'everybody';
     this.#configured = handles === 'everybody' ? [] : handles.map((handle) => userIdOf(handle, namespace));
     this.#named = this.#eligible = this.#configured;
@@ -51,7 +53,7 @@ export class Operators {
 
   /** Operators' handles are reserved, because anyone who registered one would become an operator. */
   isReserved(userId: UserId): boolean {
-    return this.#configured.includes(userId) || this.named.includes(userId);
+    return [this.#configured, this.#former, this.named].some((ids) => ids.includes(userId));
   }
 
   /** @throws FORBIDDEN unless the viewer is an operator. */

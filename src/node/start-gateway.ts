@@ -35,7 +35,7 @@ export async function startGateway(
     namespace: log.namespace,
     logTail: async () => (await log.tail())?.position,
     maskError: createErrorMask(ports),
-    operators: new Operators(config.operators, log.namespace),
+    operators: new Operators(config.operators, log.namespace, config.formerOperators),
     throughput,
     pushCounts: new PushCounts(ports),
     sessions,

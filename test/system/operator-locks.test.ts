@@ -25,7 +25,7 @@ test('an operator can close and open registration, and clear login lockouts', as
   expect(await gql(url, '{ registrationOpen }')).toEqual({ registrationOpen: false });
   // Retrying an earlier sign-up still succeeds, because its response may have been lost.
   expect((await signUp(alma)).token).toMatch(/^st_/);
-  expect(await run('registration', 'open')).toEqual({ exitCode: 0, output: 'Registration is open.\n' });
+  expect(await run('registration', 'open')).toEqual({ exitCode: 0, output: expect.stringMatching(/^Registration is open, so anyone/) });
   expect(await gql(url, '{ registrationOpen }')).toEqual({ registrationOpen: true });
   await register(url, 'bert');
   expect(await run('registration', 'maybe')).toMatchObject({ exitCode: 2 });

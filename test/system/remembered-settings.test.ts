@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { freshData } from '../support/fresh-data.ts';
+import { gql } from '../support/graphql-client.ts';
 import { endOrphans, runStarling, startStarling } from '../support/starling-process.ts';
 import { requestFrom } from '../support/stranger.ts';
 import { tempDir } from '../support/temp-dir.ts';
@@ -36,4 +37,12 @@ test('a recovered copy continues the backup once it replaces its original', asyn
   await runStarling(['outbound', 'allow', '--data', recovered]);
   const status = async () => (await runStarling(['status', '--data', recovered])).output;
   await eventually(async () => (await status()).includes(`up to date, in ${location}`), 'the backup is up to date', 60_000);
+});
+
+test("a start without --operators lets nobody take an operator's handle", async () => {
+  const data = await freshData('operators');
+  await (await start(data, '--operators', 'boss')).stop();
+  const { url } = await start(data);
+  const signUp = 'mutation { register(input: { handle: "boss", password: "correct horse" }) { userErrors { code } } }';
+  expect((await gql(url, signUp)).register.userErrors).toEqual([{ code: 'handle-taken' }]);
 });

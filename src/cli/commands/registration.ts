@@ -21,7 +21,7 @@ export const spec: CommandSpec = {
 
 /** Open and closed are sent as `open`, because a running node of an older version supports only that argument. */
 const states = new Map([
-  ['open', { request: { open: true }, description: 'Registration is open.' }],
+  ['open', { request: { open: true }, description: 'Registration is open, so anyone can join and read what members post publicly.' }],
   [
     'invited',
     { request: { way: 'INVITED' }, description: 'Registration requires an invitation. Create one with "starling invitation create".' },

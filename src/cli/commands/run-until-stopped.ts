@@ -74,8 +74,10 @@ export async function runUntilStopped(
 }
 
 function describeKept(kept: LocalNode['kept']): string[] {
-  const assignments = kept.map(({ name, value }) => `${settings[name as SettingName].environment}=${value}`);
-  return kept.length === 0 ? [] : [`Remembered from an earlier start: ${assignments.join(' ')}`];
+  const assignments = kept
+    .filter(({ name }) => name !== 'operators')
+    .map(({ name, value }) => `${settings[name as SettingName].environment}=${value}`);
+  return assignments.length === 0 ? [] : [`Remembered from an earlier start: ${assignments.join(' ')}`];
 }
 
 async function loadDemo(node: Node, signal: AbortSignal) {

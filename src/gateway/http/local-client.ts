@@ -14,10 +14,13 @@ const proxyHeaders = ['forwarded', 'via', 'x-forwarded-for', 'x-forwarded-host',
 
 /**
  * Whether the client runs on the gateway's own machine. A reverse proxy or a tunnel also connects from there, so any sign of one counts
- * against it: a public URL, a trusted proxy, a forwarding header, another host name, or HTTP/1.0, which an unconfigured nginx speaks.
+ * against it: a public URL, a trusted proxy, a forwarding header, another host name or origin, or what nginx sends if it is not told
+ * to forward anything: HTTP/1.0, or `Connection: upgrade` without an upgrade.
  */
 export function isLocalClient({ headers, socket, httpVersion }: Request, { publicUrl, trustedProxies }: Settings): boolean {
   const { remoteAddress = '' } = socket;
   if (publicUrl !== undefined || !loopbackAddress.test(remoteAddress) || trustedProxies?.includes(remoteAddress)) return false;
-  return httpVersion !== '1.0' && loopbackHost.test(headers.host ?? '') && !proxyHeaders.some((name) => name in headers);
+  if (httpVersion === '1.0' || (headers.connection?.toLowerCase() === 'upgrade' && headers.upgrade === undefined)) return false;
+  const pageHost = /^https?:\/\/(.*)/.exec(headers.origin ?? '')?.[1] ?? 'localhost';
+  return [headers.host ?? '', pageHost].every((host) => loopbackHost.test(host)) && !proxyHeaders.some((name) => name in headers);
 }

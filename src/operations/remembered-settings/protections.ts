@@ -3,6 +3,7 @@ import { nameOfDatabase } from '../../config/addresses/database.ts';
 import { nameOfStore } from '../../config/addresses/media-store.ts';
 import { none, type Config } from '../../config/config.ts';
 import type { SettingName } from '../../config/settings.ts';
+import type { Handle } from '../../platform/handle.ts';
 
 /** A setting whose omission would open the site, or lose or leak its data. */
 export interface Protection {
@@ -33,6 +34,12 @@ export const protections = {
     scope: 'site',
     describe: ({ webhook }) => webhook && (webhook.types?.join() ?? 'all'),
     restore: (value, { webhook }) => (webhook && value !== 'all' ? { webhook: { ...webhook, types: value.split(',') } } : {}),
+  },
+  // Omitting the list ends the roles. But whoever took one of its handles meanwhile would become an operator when it returns.
+  operators: {
+    scope: 'site',
+    describe: ({ operators }) => (operators === 'everybody' || operators.length === 0 ? undefined : operators.join()),
+    restore: (value) => ({ formerOperators: value.split(',') as Handle[] }),
   },
   backupDays: retention('backupDays'),
   keepDays: retention('keepDays'),

@@ -35,8 +35,13 @@ describe('a site that nobody has set up', () => {
     await system.caughtUp();
     expect(await tryAccess({}, url)).toEqual(admitted);
     expect(await tryAccess({ ...otherMachine, headers: { authorization: `Bearer ${serverKey}` } }, url)).toEqual(admitted);
-    for (const origin of [otherMachine, { headers: { 'x-forwarded-for': '192.0.2.7' } }, { headers: { host: 'club.example' } }])
-      expect(await tryAccess(origin, url)).toEqual(refused);
+    const proxied: Record<string, string>[] = [
+      { 'x-forwarded-for': '192.0.2.7' },
+      { host: 'club.example' },
+      { origin: 'https://club.example' },
+      { connection: 'upgrade' },
+    ];
+    for (const origin of [otherMachine, ...proxied.map((headers) => ({ headers }))]) expect(await tryAccess(origin, url)).toEqual(refused);
     expect((await requestFrom(otherMachine, `${url}/api/v1/timelines/public`)).status).toBe(401);
     expect((await requestFrom(otherMachine, `${url}/@ada`)).body).not.toContain('not for strangers');
 
