@@ -121,7 +121,7 @@ test('only threads, messages, moderation, roles in channels and decisions about 
     deleted.has(stream) ? events.filter((event) => /-[\da-f]{12}"/.test(JSON.stringify(event))) : [],
   );
   const ownContent =
-    /^(Post(Created|Edited|Deleted|Removed|Restored|Purged|Expired|Pinned|Unpinned|Scheduled)|ScheduledPost|Quote(Policy|Held)|PollEnded|LinkPreview|AnswerRuleChanged|Message(Sent|Deleted)|List(?!Member))/;
+    /^(Post(Created|Edited|Deleted|Removed|Restored|Purged|Expired|Pinned|Unpinned|Scheduled|Narrowed)|DeletionDeferred|ScheduledPost|Quote(Policy|Held)|PollEnded|LinkPreview|AnswerRuleChanged|Message(Sent|Deleted)|List(?!Member))/;
   const affectsOthers = /^(User(Blocked|Unblocked)|Follower|Quote(Revoked|Approved)|ReplyDetached|DeletedReplyLinked)/;
   // These are in the stream of a deleted channel, beside the `Follower` events of its members.
   const channelRoles =

@@ -179,13 +179,15 @@ test('a job admits a newcomer whose admission was interrupted, and tells the cre
   expect([await club.roleOf(guest as unknown as Member), await linkNoticesOf(club.manager)]).toEqual(['MEMBER', [guest.handle]]);
 });
 
-test('reverting a manager removes the newcomers of their link', async () => {
+test('reverting a manager’s admissions removes the newcomers of their link', async () => {
   const club = await openWithLink();
   await club.setRole(club.ann, 'MANAGER');
   const guest = await signUp((await createLink(club.ann, club.id, 'allowSignUp: true')).code);
   await club.setRole(club.ann, 'MEMBER');
   const since = new Date(Date.now() - 60_000).toISOString();
-  expect(await club.act(club.manager, 'revertChannelActions', `manager: "${club.ann.handle}" since: "${since}"`)).toBe('ok');
+  expect(
+    await club.act(club.manager, 'revertChannelActions', `manager: "${club.ann.handle}" since: "${since}" includeAdmissions: true`),
+  ).toBe('ok');
   await expect.poll(() => club.read(guest, 'viewerRole'), { timeout: 15_000 }).toBeNull();
 });
 

@@ -200,7 +200,8 @@ describe('notifications about new posts', () => {
       'archive/outbox.json': outbox(author.handle, { content: 'history' }),
       'posts.csv': `author,text,created_at\n${author.handle},table,2021-01-01T00:00:00Z\n`,
     });
-    for (const name of ['archive', 'posts.csv']) expect(await runImport(system, { posts: join(folder, name) })).toMatchObject({ posts: 1 });
+    for (const name of ['archive', 'posts.csv'])
+      expect(await runImport(system, { posts: join(folder, name), sameUsers: 'all' })).toMatchObject({ posts: 1 });
     await author.post('last', { visibility: 'FOLLOWERS' });
 
     const expected = ['POST last', 'QUOTE quote', `MENTION @${reader.handle}`, 'POST thread', 'POST first'];
