@@ -40,7 +40,15 @@ export async function runOperation(
   try {
     return await temporary.runOperation(request, options);
   } finally {
+    // An operation that failed may have written something too.
+    const warning = await temporary
+      .catchUpBackup(options)
+      .catch(
+        (error: Error) =>
+          `Warning: if the site has a continuous backup, it may lack the latest changes (${error.message}). Start Starling, and check "starling status".`,
+      );
     display.finish();
+    if (warning) terminal.notice(warning);
     await temporary.stop();
   }
 }

@@ -27,6 +27,8 @@ import { recordPendingRewind } from './backup/pending-rewind.ts';
 import type { Plan } from './remembered-settings/plan.ts';
 import { recallSettings } from './remembered-settings/recall.ts';
 import { recordSettings, recordSettingsLater } from './remembered-settings/record.ts';
+import { catchUpBackup } from './continuous-backup/catch-up.ts';
+import type { OperationContext } from './runtime/context.ts';
 import { openForFederation } from './federation/open-site.ts';
 
 /** A node in this process, with its data directory and control socket. */
@@ -37,6 +39,8 @@ export interface LocalNode {
   /** The remembered settings that the start omitted. */
   readonly kept: Plan['kept'];
   readonly runOperation: ReturnType<typeof createOperations>;
+  /** For a temporary node, before it stops. Returns a warning if the continuous backup lacks what the node has written. */
+  catchUpBackup(operation: OperationContext): Promise<string | undefined>;
   /** Stops the parts in reverse order, and releases the data directory last. */
   stop(): Promise<void>;
 }
@@ -102,12 +106,23 @@ export async function runNode(config: Config, roles: readonly Role[], logger: Lo
     if (roles.length === 0) await waitForCompleteView(node.membership, node.clock);
     if (unrecorded.length > 0) stack.push('record of the settings', recordSettingsLater(unrecorded, node));
     stopBackup = await applyBackupSetting(node, plan.config);
+    const lastCommit = job === undefined ? undefined : (await node.log.tail().catch(() => undefined))?.position.commit;
     const runOperation = createOperations(node);
     const control = await serveControl(directory.controlSocket, runOperation, { logger });
-    stack.push('control socket', () => control.close());
+    let closing: Promise<void> | undefined;
+    const closeControl = () => (closing ??= control.close());
+    stack.push('control socket', closeControl);
     if (roles.includes('gateway') && node.log.editions) stack.push('erasure schedule', startErasureScheduler(node));
     if (roles.includes('actors')) stack.push('builder of actor snapshots', startSnapshotBuilder(node));
-    return { node, config: plan.config, kept: plan.kept, runOperation, stop: () => stack.stop() };
+    return {
+      node,
+      config: plan.config,
+      kept: plan.kept,
+      runOperation,
+      // Another command must not write through this node afterward.
+      catchUpBackup: (operation) => closeControl().then(() => catchUpBackup(node, plan.config, lastCommit, operation)),
+      stop: () => stack.stop(),
+    };
   } catch (error) {
     await stack.stop();
     throw error;

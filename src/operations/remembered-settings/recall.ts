@@ -37,7 +37,7 @@ export async function recallSettings(config: Config, stores: OpenedStores, purpo
     config,
     recorded,
     logId: log.id,
-    location: config.logEngine === 'lmdb' ? await realpath(directory.path) : `${config.logEngine}:${config.space ?? 'starling'}`,
+    location: await locationOf(config, directory),
     isServer: job === undefined,
     needed: findNeeded(config, roles),
     isHeld: (await outboundBlock.read(log).catch(() => outboundBlock.empty)).value === 'recovered',
@@ -55,6 +55,10 @@ export async function recallSettings(config: Config, stores: OpenedStores, purpo
   // With that command, the operator accepts another database.
   const accepted = job === 'mark-restored' ? planStart({ ...start, isServer: true }).events.filter(({ name }) => name === 'database') : [];
   return { ...plan, events: [...traces, ...plan.events, ...accepted] };
+}
+
+export async function locationOf({ logEngine, space }: Config, directory: OpenedStores['directory']): Promise<string> {
+  return logEngine === 'lmdb' ? realpath(directory.path) : `${logEngine}:${space ?? 'starling'}`;
 }
 
 /** Returns undefined if the record is damaged. The node must still start, so that it can report the damage. */

@@ -72,7 +72,7 @@ export async function claimSeries(source: ContinuousSource, signal: AbortSignal)
 }
 
 /** Looks for series whose whole history is in the log. Stops at the first one that this log has written. */
-async function findContainedSeries({ log, location }: ContinuousSource, options: StoreOptions) {
+export async function findContainedSeries({ log, location }: ContinuousSource, options: StoreOptions) {
   const contained: SeriesSummary[] = [];
   for (const series of await listSeries(location, options)) {
     const isOfLog = isSeriesOfLog(series.name, log.id);

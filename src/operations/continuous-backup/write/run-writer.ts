@@ -99,7 +99,7 @@ export function runWriter(source: ContinuousSource): RunningWriter {
   };
 }
 
-function explain(error: unknown): string {
+export function explain(error: unknown): string {
   const { code, message, path = 'the folder' } = error as NodeJS.ErrnoException;
   if (code === 'ENOSPC' || code === 'EDQUOT') return 'the disk is full: free some space, or lower STARLING_BACKUP_DAYS';
   if (code === 'EACCES') return `the user that Starling runs as has no permission for ${path}`;
