@@ -17,7 +17,7 @@ export const spec: CommandSpec = {
     from: {
       placeholder: 'BACKUP',
       description:
-        'a backup file, or the directory or S3 URL of a continuous backup; separate several with commas (default STARLING_BACKUP_TO)',
+        "a backup file, or the directory or S3 URL of a continuous backup; separate several with commas (the site's own continuous backup is always tried too)",
     },
     'original-database': {
       placeholder: 'URL',
@@ -28,7 +28,10 @@ export const spec: CommandSpec = {
   },
   settings: ['data', 'logLevel'],
   environment: [...systemSettings.environment, 'log', 'backupTo'],
-  settingDescriptions: { backupTo: 'the continuous backup to use by default', logLevel: 'log level (default warn)' },
+  settingDescriptions: {
+    backupTo: "the site's continuous backup, if it is in a bucket; none to go without it",
+    logLevel: 'log level (default warn)',
+  },
   notes: [
     'Stop Starling first. The log keeps its id, so positions, sessions and the database stay valid. Erased content does not come back.',
     'The damaged log is replaced only after the repaired one has been verified. If the command is interrupted, run it again.',
@@ -39,7 +42,7 @@ export const spec: CommandSpec = {
 export async function run({ text, switches, flags }: Arguments, context: CommandContext): Promise<number> {
   const { terminal, clock, interrupts } = context;
   const config = readConfig(flags, undefined, undefined, { logLevel: 'warn' });
-  const from = text['from'] === undefined ? [config.backupTo ?? []].flat() : await splitLocations(text['from']);
+  const from = text['from'] === undefined ? [] : await splitLocations(text['from']);
   const request = {
     from,
     isDryRun: switches.has('dry-run'),

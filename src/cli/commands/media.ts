@@ -13,7 +13,7 @@ const repair: CommandModule = {
     options: {
       from: {
         placeholder: 'BACKUP',
-        description: 'a backup file, or the directory or S3 URL of a continuous backup (default: STARLING_BACKUP_TO)',
+        description: "a backup file, or the directory or S3 URL of a continuous backup (default: the site's own)",
       },
       'give-up': { description: 'stop reporting the files that could not be repaired, so that backups succeed again' },
     },

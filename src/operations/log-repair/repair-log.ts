@@ -1,6 +1,5 @@
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { StoreAddress } from '../../config/addresses/media-store.ts';
 import { noteLogRepaired } from '../../network/instance/damage/notes.ts';
 import { createShutdownStack } from '../../node/shutdown-stack.ts';
 import { logFolder, openDataDirectory, requireDataDirectory } from '../../platform/disk/data-directory.ts';
@@ -14,10 +13,9 @@ import { OperationFailed } from '../runtime/operation-failed.ts';
 import { openDamagedLog } from './damaged-log.ts';
 import { openBackups } from './open-backups.ts';
 import { planRepair, type RepairFindings } from './plan-repair.ts';
-import { openOriginalReadModels, openReadModels, openSavedReadModels, type ReadModels } from './read-models.ts';
+import { openOriginalReadModels, openReadModels, openSavedReadModels } from './read-models.ts';
 import { createFolder, replaceLogFile, requireSpaceForCopy, scratchFolder, writeVerified } from './replace-file.ts';
-import { readBackupLocation } from '../../network/instance/continuous-backup/table.ts';
-import { exists } from '../../platform/disk/exists.ts';
+import { findLocations } from './locations.ts';
 import { renewalMarkerOf } from '../continuous-backup/write/source.ts';
 import { readOriginalId, recordPendingRewind } from '../backup/pending-rewind.ts';
 import { openLmdbLog } from '../../events/lmdb/log.ts';
@@ -27,7 +25,7 @@ import { snapshotFolder } from '../../projections/snapshot/format.ts';
 // A repair writes a whole new log beside the damaged one, reads it back, and renames it into place. It never resumes, and can be repeated.
 
 export interface RepairRequest {
-  readonly from: readonly (string | StoreAddress)[];
+  readonly from: readonly string[];
   readonly isDryRun: boolean;
   readonly mayGiveUp: boolean;
   /** The URL of the database of the site whose damaged backup was restored here, if that has no snapshots of its read models. */
@@ -88,7 +86,7 @@ async function repair({ from, isDryRun, mayGiveUp, originalDatabase }: RepairReq
   const isRestored = originalId !== undefined && storedId !== undefined;
   const readModels = original ?? own ?? (isRestored ? await openSavedReadModels(directory, storedId, context) : undefined);
 
-  const locations = from.length > 0 ? from : await findRecordedBackup(readModels);
+  const { locations, unavailable } = await findLocations(from, config, readModels, damaged);
   const sources = {
     damaged,
     backups: openBackups(locations, scratch, context),
@@ -101,6 +99,12 @@ async function repair({ from, isDryRun, mayGiveUp, originalDatabase }: RepairReq
     throw new OperationFailed(
       'LOG_UNREPAIRABLE',
       `commits may be lost, and the database, which knows about them, cannot be opened (${databaseFailure}). Make it available, or replace it with an empty one. Nothing was changed`,
+    );
+  // A restored log remembers the backup of its original, which may be on another machine.
+  if (findings.loss && unavailable !== undefined && originalId === undefined)
+    throw new OperationFailed(
+      'LOG_UNREPAIRABLE',
+      `commits are lost that the continuous backup in ${unavailable} may have. Make it available: mount its disk, or set STARLING_BACKUP_TO with its credentials. If it is lost too, set STARLING_BACKUP_TO to none. Nothing was changed`,
     );
   if (findings.isEndUnknown && findings.backups.some(({ taken }) => taken.some((number) => number >= damaged.last)))
     throw new OperationFailed(
@@ -127,13 +131,6 @@ async function repair({ from, isDryRun, mayGiveUp, originalDatabase }: RepairReq
     await recordPendingRewind(directory.path, log, ports.clock).finally(() => log.close());
   }
   return { ...report, isRepaired: true };
-}
-
-/** The server may have been given its location as a flag. Only a directory can be used, because no credentials are recorded. */
-async function findRecordedBackup(readModels: ReadModels | undefined): Promise<StoreAddress[]> {
-  // The database of an earlier release lacks the table.
-  const folder = readModels && (await readBackupLocation(readModels.database).catch(() => undefined));
-  return folder && (await exists(folder)) ? [{ folder }] : [];
 }
 
 /** Log ids are random, so two that differ in one character are one id and its damaged copy. */

@@ -14,7 +14,11 @@ import {
 } from '../../network/instance/media/expected-files.ts';
 import type { Node } from '../../node/node.ts';
 import type { Database } from '../../projections/postgres/database.ts';
-import { findBackups } from '../backup/find-backups.ts';
+import { readBackupLocation } from '../../network/instance/continuous-backup/table.ts';
+import { exists } from '../../platform/disk/exists.ts';
+import { findBackups, type Backup } from '../backup/find-backups.ts';
+import type { StoreOptions } from '../continuous-backup/store/open-store.ts';
+import { OperationFailed } from '../runtime/operation-failed.ts';
 import { moveIntoStore } from '../backup/saved-images.ts';
 import type { OperationContext } from '../runtime/context.ts';
 import { fetchSoundCopies } from './sound-copies.ts';
@@ -47,7 +51,8 @@ export async function repairMedia(
 ): Promise<MediaRepair> {
   const { database, media, clock } = ports;
   const startedAt = clock.monotonicMs();
-  const backups = from ? await findBackups(from, { clock, signal: context.signal }) : [];
+  const options = { clock, signal: context.signal };
+  const backups = await (from ? findBackups(from, options) : findOwnBackups(database, options));
   const { checked, damaged } = await findDamagedFiles(ports, context);
   const repaired: MediaKey[] = [];
   const remaining = () => [...damaged.values()].filter(({ isLost }) => !isLost);
@@ -74,6 +79,15 @@ export async function repairMedia(
       remaining().map(({ damage }) => damage),
     );
   }
+}
+
+/** Only a directory can be used, because no credentials are recorded. It may have no backup yet. */
+async function findOwnBackups(database: Database, options: StoreOptions): Promise<Backup[]> {
+  const folder = await readBackupLocation(database);
+  if (folder === undefined || !(await exists(folder))) return [];
+  return findBackups({ folder }, options).catch((error: unknown) =>
+    error instanceof OperationFailed && error.code === 'NO_BACKUP' ? [] : Promise.reject(error),
+  );
 }
 
 async function findDamagedFiles({ database, media, clock }: Ports, { signal, report }: OperationContext) {

@@ -130,7 +130,8 @@ test('a file that was given up no longer fails backups or verify, and can still 
   expect((await repair('sound.tar.gz')).repaired).toEqual([key]);
   await rm(pathOf(key));
   expect((await backUp('lacking.tar.gz')).damage).toHaveLength(1);
-  await repair('sound.tar.gz');
+  // Without a location, it uses the site's continuous backup.
+  expect(await run('repair-media', { giveUp: false })).toMatchObject({ repaired: [key] });
 });
 
 test('deleting a post ends the damage of its image, and a repair does not bring the image back', async () => {

@@ -96,7 +96,7 @@ test('takes a damaged commit and a gap from a truncated backup, and keeps the id
   expect((await stat(file)).mode & 0o777).toBe(0o600);
 });
 
-test('refills an empty file from the continuous backup that the server last used, and refuses while the site is running', async () => {
+test('refills an empty file from the continuous backup that the server last used, also with --from, and refuses while the site is running', async () => {
   const { data, file } = await copySite();
   const backupTo = await tempDir('continuous');
   const system = await startWholeSystem({ data, backupTo });
@@ -112,9 +112,21 @@ test('refills an empty file from the continuous backup that the server last used
   );
   await system.stop();
   const { id, commits } = await readWholeLog(data);
+  for (const from of [[], ['--from', site.backup]]) {
+    await truncate(file);
+    await rm(join(data, 'log/journal'), { force: true });
+    expect(await run('log', 'repair', '--data', data, ...from)).toMatchObject({ exitCode: 0 });
+    expect(await readWholeLog(data)).toMatchObject({ id, commits });
+  }
+
+  // A backup that is merely unavailable must not lead to giving up its commits.
   await truncate(file);
-  expect(await run('log', 'repair', '--data', data)).toMatchObject({ exitCode: 0 });
-  expect(await readWholeLog(data)).toMatchObject({ id, commits });
+  await rm(join(data, 'log/journal'), { force: true });
+  await rm(backupTo, { recursive: true });
+  const giveUp = () => run('log', 'repair', '--data', data, '--from', site.backup, '--give-up');
+  expect(await giveUp()).toMatchObject({ exitCode: 1, output: expect.stringContaining('set STARLING_BACKUP_TO to none') });
+  vi.stubEnv('STARLING_BACKUP_TO', 'none');
+  expect(await giveUp().finally(() => vi.unstubAllEnvs())).toMatchObject({ exitCode: 0 });
 });
 
 test('does not fill an empty file from the backup of another site, even without a database', async () => {
