@@ -52,6 +52,13 @@ export async function run(args: Arguments, context: CommandContext): Promise<num
     `${counted(report.events, 'event')} in ${duration(report.seconds)}, ${count(report.events / Math.max(report.seconds, 0.001))} events/s`,
   );
   for (const each of report.projections) for (const line of describe(each, count)) terminal.print(line);
+  const { recreated = [], precautions = [] } = report.kept ?? {};
+  if (recreated.length > 0)
+    terminal.print(`Recreated ${counted(recreated.length, 'lost event')} from the read models: ${[...new Set(recreated)].join(', ')}.`);
+  if (precautions.length > 0)
+    terminal.notice(
+      `Warning: the lost commits may have restricted something that cannot be recreated, so these precautions were taken: ${precautions.join(', ')}. Ask your members and moderators to repeat their latest changes, and then change those settings back.`,
+    );
   // A server of an earlier release omits this field.
   for (const schema of report.omittedSchemas ?? [])
     terminal.notice(`The extension tables in ${schema} were not replayed, because their module is not loaded.`);

@@ -13,6 +13,9 @@ import type { Queryable } from '../../projections/postgres/database.ts';
 import { detectLostCommits } from '../../projections/runner/checkpoints.ts';
 import type { OperationContext } from '../runtime/context.ts';
 import { requireReadSide } from '../runtime/operation.ts';
+import type { Addition } from '../log-repair/give-up/recreate-events.ts';
+import { findReadModels } from '../log-repair/read-models.ts';
+import { keepWithdrawals, type KeptWithdrawals } from './keep-withdrawals.ts';
 import { createRowRewinder, type RowRewinder } from './rewind-rows.ts';
 import { surveyLog } from './survey.ts';
 
@@ -20,21 +23,29 @@ import { surveyLog } from './survey.ts';
  * If the log has lost commits, takes everything but the read models back to its end, as a recovery would. Call this before they are rebuilt:
  * the log then grows again, and the loss can no longer be detected. It can be repeated after an interruption.
  */
-export async function acceptLostCommits(node: Node, operation: OperationContext): Promise<void> {
+export async function acceptLostCommits(node: Node, operation: OperationContext): Promise<KeptWithdrawals | undefined> {
   const { log, clock } = node;
   const { database, projections } = requireReadSide(node);
   for (const consumer of consumers) await rewindCheckpoint(consumer, { log, database });
-  if ((await detectLostCommits(database, log, projections)) === undefined) return;
+  if ((await detectLostCommits(database, log, projections)) === undefined) return undefined;
 
   const { position, time = 0 } = (await confirmedEnd(log)) ?? {};
   const end = position?.commit ?? 0;
-  // The new commit must not make a checkpoint look valid.
-  await database.query({
-    text: 'update starling.checkpoints set place = place + $2 where place >= $1',
-    values: [packEventPosition(end + 1, 0), limits.eventsPerCommitMax],
-  });
+  const readModels = (await findReadModels(database))!;
+  // New commits must not make a checkpoint look valid.
+  const makeRoom = (commits: number) =>
+    database.query({
+      text: 'update starling.checkpoints set place = place + $2 where place >= $1',
+      values: [packEventPosition(end + 1, 0), commits * limits.eventsPerCommitMax],
+    });
+  async function append(additions: readonly Addition[]): Promise<void> {
+    await makeRoom(additions.length);
+    for (const { stream, event } of additions) await log.append(stream, await log.head(stream), { time: clock.now(), events: [event] });
+  }
+  await makeRoom(1);
   await recordRewind(log, 'lost-commits', clock);
-  if ((await log.tail()) === undefined) return;
+  if ((await log.tail()) === undefined) return undefined;
+  const kept = end > 0 ? await keepWithdrawals({ log, end, readModels, append }, operation) : undefined;
 
   // An empty log has no commit to keep but the rewind.
   const survey = await surveyLog(log, { commit: end || Infinity, time: Infinity }, operation);
@@ -43,6 +54,7 @@ export async function acceptLostCommits(node: Node, operation: OperationContext)
     // The consumers have repaired their queues, and the sweeper needs the rows of unused uploads to delete their files.
     for (const table of stateTables) if (table.backup !== 'none' && table !== uploadsState) await rewindTable(db, table, rewind);
   });
+  return kept;
 }
 
 async function rewindTable(db: Queryable, table: StateTable, rewind: RowRewinder): Promise<void> {

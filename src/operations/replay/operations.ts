@@ -21,7 +21,7 @@ export const replayOperation = defineOperation(
   async (node, { projection, force }, context) => {
     const { replayEvents } = node.metrics;
     const options = buildReplayOptions(node, projection, context);
-    if (force) await acceptLostCommits(node, context);
+    const kept = force ? await acceptLostCommits(node, context) : undefined;
     const background = await openBackground(node);
     const report = await replay({
       ...options,
@@ -39,7 +39,7 @@ export const replayOperation = defineOperation(
     });
     if (projection === undefined && report.projections.every(({ swapped }) => swapped))
       await clearDamage(options.database, ['read-model', 'database'], 0);
-    return { ...report, omittedSchemas: projection === undefined ? await settleOtherSchemas(node, force) : [] };
+    return { ...report, ...(kept && { kept }), omittedSchemas: projection === undefined ? await settleOtherSchemas(node, force) : [] };
   },
 );
 

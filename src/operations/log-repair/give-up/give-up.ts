@@ -82,7 +82,7 @@ export async function giveUp(sources: Sources, operation: OperationContext): Pro
 }
 
 /** Drops repetitions, and whatever would follow the deletion of its account. */
-function createFilter(deletedStreams: readonly StreamName[]): (addition: Addition) => boolean {
+export function createFilter(deletedStreams: readonly StreamName[]): (addition: Addition) => boolean {
   const [deleted, seen] = [new Set(deletedStreams), new Set<string>()];
   return ({ stream, event }) => {
     const key = JSON.stringify([stream, event.type === 'PostDeleted' ? event.postId : event]);

@@ -1,3 +1,4 @@
+import type { RecordedCommit } from '../../../events/event-log.ts';
 import { rewindsStream } from '../../../events/ids.ts';
 import { unpackCommitNumber } from '../../../events/position.ts';
 import type { OperationContext } from '../../runtime/context.ts';
@@ -13,8 +14,15 @@ export interface LostTypes {
 
 const unknown: LostTypes = { counts: new Map(), covers: () => false };
 
+export function findLostTypes(commits: Commits, readModels: ReadModels | undefined, operation: OperationContext): Promise<LostTypes> {
+  return countLostTypes(readModels, (last, visit) => scan(last, 'counting events', operation, (number) => visit(commits.at(number))));
+}
+
+/** Visits the surviving commits up to `last`. */
+type Walk = (last: number, visit: (commit: RecordedCommit | undefined) => void) => Promise<void>;
+
 /** The statistics have counted every event by type, so whatever they have in excess of the log was in the missing commits. */
-export async function findLostTypes(commits: Commits, readModels: ReadModels | undefined, operation: OperationContext): Promise<LostTypes> {
+export async function countLostTypes(readModels: ReadModels | undefined, walk: Walk): Promise<LostTypes> {
   if (readModels === undefined || readModels.statistics.last === 0) return unknown;
   const { schema, last } = readModels.statistics;
   const [run] = await readModels.database.query<{ place: string }>({ text: `select place from ${schema}.runs order by place limit 1` });
@@ -24,9 +32,8 @@ export async function findLostTypes(commits: Commits, readModels: ReadModels | u
     text: `select type, sum(amount)::float8 as amount from ${schema}.types group by type order by type`,
   });
   const counts = new Map(totals.map(({ type, amount }) => [type, amount]));
-  await scan(last, 'counting events', operation, (number) => {
-    const commit = commits.at(number);
-    if (commit === undefined || number < first || commit.stream === rewindsStream) return;
+  await walk(last, (commit) => {
+    if (commit === undefined || commit.commit < first || commit.stream === rewindsStream) return;
     for (const event of commit.events) {
       const type = event.type === 'EventErased' ? event.erasedType : event.type;
       if (type !== 'RunStarted' && type !== 'RunEnded') counts.set(type, (counts.get(type) ?? 0) - 1);

@@ -3,7 +3,6 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { runCommand } from '../../../support/command-line.ts';
 import { logFolder, postgresFolder } from '../../../../src/platform/disk/data-directory.ts';
-import { statusOf } from '../../../support/dependency-status.ts';
 import { createFreshData, freshData } from '../../../support/fresh-data.ts';
 import { gql } from '../../../support/graphql-client.ts';
 import { quietOperation } from '../../../support/moderated-site.ts';
@@ -112,7 +111,8 @@ async function expectSafeRewind(way: string): Promise<void> {
   const scheduled = async () => (await ada.ask('{ scheduledPosts { text failure { code } } }')).scheduledPosts;
   await eventually(async () => (await scheduled()).length < 2 || (await scheduled())[0].failure, 'the overdue post is dealt with');
   expect(await scheduled()).toEqual([
-    { text: 'Canceled', failure: { code: 'schedule-interrupted' } },
+    // Only these read models have a record of the cancellation.
+    ...(way === 'an older log' ? [] : [{ text: 'Canceled', failure: { code: 'schedule-interrupted' } }]),
     { text: 'Later', failure: null },
   ]);
 
