@@ -63,6 +63,7 @@ export function settingsPage(): string {
         ['`DATABASE_URL`, `STARLING_SITE_KEY`', 'Starling refuses to start.', 'Set it to `none`.'],
       ],
     ),
+    'A new `DATABASE_URL` is refused if that database is empty, and a new `STARLING_MEDIA` if that store [lacks the uploads](../running/media.md#storage).',
     'A copy of a site never inherits the last two rows, because it could damage its original. A restored or moved site asks you for `STARLING_BACKUP_TO` if the original had one, and a data directory that you have renamed or copied asks for each of the four that it used.',
     '## Other variables',
     table(

@@ -61,7 +61,7 @@ export async function stateLossWarnings(db: Queryable): Promise<string[]> {
       "but users have to log in again, and read markers, applications for an account, queued email and trackers' messages are gone, " +
       `as are posts and direct messages that were waiting for other servers (see docs/reference/data.md). ` +
       'A migration has forgotten which rows are outdated, so continue it with a complete, current export. ' +
-      `If the previous database still exists, use it instead. This warning ends ${warningDays} days after ${origin ? 'that date' : 'the next start'}`,
+      `If the previous database still exists, stop Starling and set DATABASE_URL to it. This warning ends ${warningDays} days after ${origin ? 'that date' : 'the next start'}`,
   ];
 }
 

@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import type { Clock } from '../platform/clock.ts';
 import type { Config } from '../config/config.ts';
 import { logFolder, type DataDirectory } from '../platform/disk/data-directory.ts';
+import { exists } from '../platform/disk/exists.ts';
 import type { EventLog } from '../events/event-log.ts';
 import { isMissingOrEmpty } from '../events/lmdb/check-file.ts';
 import { lostLog } from '../events/lmdb/damage.ts';
@@ -32,7 +33,7 @@ export async function openLog(
   stack: ShutdownStack,
   database: LaunchedDatabase | undefined,
 ): Promise<OpenedLog> {
-  if (config.logEngine === 'lmdb' && !directory.fresh) await assertLogNotLost(directory, database, ports.logger);
+  if (config.logEngine === 'lmdb' && !directory.fresh) await assertLogNotLost(config, directory, database, ports.logger);
   let onStopped: (error: Error) => void = () => undefined;
   const logFailed = new Promise<Error>((resolve) => (onStopped = resolve));
   const { log, embeddedLog } = await openAdapter(config, directory, { ...ports, onStopped });
@@ -43,9 +44,16 @@ export async function openLog(
 const defaultSpace = 'starling';
 
 /** A new log in the place of a lost one would make the database, which may be the last copy of the content, look like the wrong one. */
-async function assertLogNotLost(directory: DataDirectory, launched: LaunchedDatabase | undefined, logger: Logger): Promise<void> {
+async function assertLogNotLost(
+  { databaseUrl }: Config,
+  directory: DataDirectory,
+  launched: LaunchedDatabase | undefined,
+  logger: Logger,
+): Promise<void> {
   const path = join(directory.inside(logFolder), logFileName);
-  if (launched !== undefined && isMissingOrEmpty(path) && (await hasReadModels(launched, logger))) throw lostLog(path);
+  if (launched === undefined || !isMissingOrEmpty(path) || !(await hasReadModels(launched, logger))) return;
+  const mayBeClusterNode = databaseUrl !== undefined && !(await exists(directory.inside(logFolder)));
+  throw lostLog(path, mayBeClusterNode);
 }
 
 async function openAdapter(

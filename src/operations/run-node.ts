@@ -24,6 +24,7 @@ import { endCopiedHold, refuseMoved } from './move/marker.ts';
 import { startSnapshotBuilder } from './snapshots/build-if-missing.ts';
 import { applyBackupSetting, checkBackupSetting } from './continuous-backup/setting.ts';
 import { recordPendingRewind } from './backup/pending-rewind.ts';
+import { markExternalLog, refuseEmbeddedLog, refuseEmptySpace } from './remembered-settings/node-marker.ts';
 import type { Plan } from './remembered-settings/plan.ts';
 import { recallSettings } from './remembered-settings/recall.ts';
 import { recordSettings, recordSettingsLater } from './remembered-settings/record.ts';
@@ -57,6 +58,7 @@ export async function runNode(config: Config, roles: readonly Role[], logger: Lo
   await checkWebhookTypes(config);
   const loadNetwork = async () => (await import('../node/network.ts')).loadNetwork(config);
   if (config.logEngine === 'lmdb') await refuseClusterDirectory(config.dataDirectory);
+  if (config.logEngine === 'lmdb') await refuseEmbeddedLog(config);
   await refuseSharedServices(config);
   const location = config.logEngine === 'lmdb' ? { directory: config.dataDirectory } : { space: config.space ?? 'starling' };
   const allowsMoved = job === 'allow-outbound' || job === 'backup';
@@ -70,6 +72,7 @@ export async function runNode(config: Config, roles: readonly Role[], logger: Lo
     // A node that only runs an operation has no gateway.
     workerProgram: roles.includes('gateway') ? workerProgram : undefined,
     async completeSettings(stores) {
+      if (config.logEngine !== 'lmdb') await refuseEmptySpace(config, stores);
       plan = await recallSettings(config, stores, { roles, job }, logger);
       return plan.config;
     },
@@ -104,6 +107,7 @@ export async function runNode(config: Config, roles: readonly Role[], logger: Lo
       await removeUnusedSnapshots(directory.inside(snapshotFolder), node.readSide.projections, logger);
     // A node without roles runs its operation at once.
     if (roles.length === 0) await waitForCompleteView(node.membership, node.clock);
+    if (config.logEngine !== 'lmdb' && job === undefined) await markExternalLog(config, directory.path);
     if (unrecorded.length > 0) stack.push('record of the settings', recordSettingsLater(unrecorded, node));
     stopBackup = await applyBackupSetting(node, plan.config);
     const lastCommit = job === undefined ? undefined : (await node.log.tail().catch(() => undefined))?.position.commit;

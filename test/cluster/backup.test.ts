@@ -176,7 +176,7 @@ describe('backing up a cluster', () => {
     const DATABASE_URL = await newDatabaseUrl(postgres);
     await expect(backUp({ STARLING_SPACE: 'typo' })).rejects.toThrow('there is no event log');
     await expect(backUp({ DATABASE_URL })).rejects.toThrow('not the database of this event log');
-    await expect(backUp({ STARLING_MEDIA: '' })).rejects.toThrow(/STARLING_MEDIA is not set.*--without-media/);
+    await expect(backUp({ STARLING_MEDIA: 'none' })).rejects.toThrow(/STARLING_MEDIA is not set.*--without-media/);
     await expect(backUp({ STARLING_MEDIA: at('empty') })).rejects.toThrow('cannot back up the images');
     expect(await run(['backup', at('other.tar.gz')], { ...env, DATABASE_URL: '', STARLING_SPACE: 'typo' }, 2)).toContain('DATABASE_URL');
     expect([(await listStreams()).filter((name) => name.includes('typo')), await countRewinds()]).toEqual([[], 1]);

@@ -158,7 +158,7 @@ test('the commands in the manual move a whole system into a cluster and back', s
   await run(['move', at('recovered'), 'jetstream:recovered'], await newSettings('recovered-media'));
   await node.stop();
 
-  expect(await run(moveBack, { ...env, STARLING_MEDIA: '' }, 1)).toContain('images of the source were not found');
+  expect(await run(moveBack, { ...env, STARLING_MEDIA: 'none' }, 1)).toContain('images of the source were not found');
   expect(await exists(at('data-new'))).toBe(false);
   expect(await run(moveBack, env)).toContain(`env -u NATS_URL -u DATABASE_URL -u STARLING_MEDIA starling start --data ${at('data-new')}`);
   expect(await site.inspect((await start('data-new')).url)).toEqual(expected);

@@ -46,6 +46,7 @@ test(
       STARLING_MEDIA: await tempDir('media'),
       STARLING_INTERNET_ACCESS: 'none',
       STARLING_SERVER_KEYS: serverKey,
+      STARLING_BACKEND_ONLY: 'false',
       STARLING_LOG_LEVEL: 'debug',
     };
     async function start(version: Version) {

@@ -85,7 +85,10 @@ test('a system with an external database continues on a copy, with a new databas
   await succeed(['log', 'copy', at('data'), at('external')]);
   const source = await start('external', env);
   expect(await site.inspect(source.url)).toEqual(wholeSmallSite);
-  expect(await succeed(['log', 'copy', at('external'), at('new')])).toMatch(/NOT COPIED: the tables.*email addresses.*set DATABASE_URL/);
+  expect((await runStarling(['log', 'copy', at('external'), at('new')])).output).toContain('DATABASE_URL is not set');
+  expect(await succeed(['log', 'copy', at('external'), at('new')], { DATABASE_URL: 'none' })).toMatch(
+    /NOT COPIED: the tables.*email addresses.*set DATABASE_URL/,
+  );
   expect(await succeed(['log', 'copy', at('external'), at('new')], env)).not.toContain('NOT COPIED');
   expect(await site.inspect((await start('new', { DATABASE_URL: await newDatabaseUrl(postgres) })).url)).toEqual(wholeSmallSite);
 

@@ -26,6 +26,7 @@ import { givenSettings } from '../../operations/log-copy/system-location.ts';
 import { startCommand } from '../output/start-command.ts';
 import { describeHold } from '../output/erasure.ts';
 import { nameHold } from '../../operations/erase/summary.ts';
+import { recallForReading } from '../../operations/remembered-settings/recall-for-reading.ts';
 
 export const spec: CommandSpec = {
   name: 'log copy',
@@ -81,16 +82,19 @@ export async function run(args: Arguments, context: CommandContext): Promise<num
     const log = redacted ?? original;
     let upTo = (await log.tail())?.position;
     if (!args.switches.has('verify-only')) {
+      const logOnly = args.switches.has('log-only');
+      const recalled = logOnly ? {} : await recallForReading(config, { log: original, address: source }, ['database', 'media', 'siteKey']);
       const plan = {
         from: source,
         to: target,
         sourceLogId: log.id,
         redactions: redacted?.redactions,
         ...givenSettings(config),
+        ...recalled,
         ports,
         operation,
       };
-      const copied = await copySystem(log, plan, { dense, logOnly: args.switches.has('log-only') });
+      const copied = await copySystem(log, plan, { dense, logOnly });
       display.finish();
       for (const line of describeCopy(copied, log.id, redacted?.redactions)) terminal.print(line);
       for (const { outcome, message } of copied.parts)

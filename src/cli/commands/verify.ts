@@ -64,8 +64,7 @@ export async function run(args: Arguments, context: CommandContext): Promise<num
     users: wholeNumber(args, 'users', limits.verifyUsersDefault, 0, 9_999_999_999),
     seed: wholeNumber(args, 'seed', 1, 0, 2 ** 32 - 1),
   };
-  const media = args.switches.has('media') ? config.media : undefined;
-  if (args.switches.has('media') && !media) throw new UsageError('--media needs STARLING_MEDIA, set to the same value as on the gateways');
+  const withMedia = args.switches.has('media');
   const { projections } = await loadNetwork(config);
   const logger = createLogger(config.logLevel);
   const display = createProgressDisplay(terminal, clock);
@@ -83,7 +82,9 @@ export async function run(args: Arguments, context: CommandContext): Promise<num
   }
 
   try {
-    system = await withLowPriority(await openSystem(config, { clock, random: systemRandom, logger }, stack), config.dataDirectory, clock);
+    const { media, ...opened } = await openSystem(config, { clock, random: systemRandom, logger }, stack, { withMedia });
+    if (withMedia && !media) throw new UsageError('--media needs STARLING_MEDIA, set to the same value as on the gateways');
+    system = await withLowPriority(opened, config.dataDirectory, clock);
     const sort = {
       // TMPDIR is often in memory.
       folders: [config.dataDirectory, tmpdir()],

@@ -6,9 +6,12 @@ export function damaged(path: string, problem: string, options?: LogCorruptOptio
   return new LogCorrupt(`${problem} (${path}). Stop the server, and run "starling log repair --from BACKUP"`, options);
 }
 
-export function lostLog(path: string): LogCorrupt {
+export function lostLog(path: string, mayBeClusterNode = false): LogCorrupt {
+  const advice = mayBeClusterNode
+    ? 'the database belongs to an existing site. If this is a node of a cluster, start it with its --log and --space. Otherwise, put'
+    : 'this data directory has had an event log. Put';
   return new LogCorrupt(
-    `${path} is ${existsSync(path) ? 'empty' : 'missing'}, but this data directory has had an event log. Put the file back, run "starling log repair --from BACKUP", or restore a backup into a new directory with "starling restore". For a new site, use a new data directory`,
+    `${path} is ${existsSync(path) ? 'empty' : 'missing'}, but ${advice} the file back, run "starling log repair --from BACKUP", or restore a backup into a new directory with "starling restore". For a new site, use a new data directory`,
   );
 }
 

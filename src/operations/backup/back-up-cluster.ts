@@ -13,6 +13,7 @@ import { configuredLog, openLogToRead, type LogPorts } from '../log-copy/log-add
 import { readDatabaseLogId } from '../log-copy/table-snapshot.ts';
 import { createBackup, type BackupOptions, type CreatedBackup } from './create-backup.ts';
 import { recordSoundBackup } from '../../network/instance/damage/backups.ts';
+import { recallForReading } from '../remembered-settings/recall-for-reading.ts';
 
 /**
  * Backs up a cluster through its servers, whether or not its nodes are running. It does not start a temporary node, which would answer a
@@ -29,12 +30,14 @@ export async function backUpCluster(
   const { projections, stateTableSql = [] } = await loadNetwork(config);
   const stack = createShutdownStack(ports.logger);
   try {
-    const { log } = await openLogToRead(configuredLog(config), ports);
+    const address = configuredLog(config);
+    const { log } = await openLogToRead(address, ports);
     stack.push('event log', () => log.close());
     const database = await openDatabase({ url: config.databaseUrl }, { ...ports, applicationName: 'starling backup' });
     stack.push('database', () => database.close());
     await requireDatabaseOf(log, database, stateTableSql);
-    const parts = { log, embeddedLog: undefined, database, projections, media: config.media, siteKeySource: config.siteKey };
+    const { media = config.media } = await recallForReading(config, { log, address }, options.withoutMedia ? [] : ['media']);
+    const parts = { log, embeddedLog: undefined, database, projections, media, siteKeySource: config.siteKey };
     const backup = await createBackup({ ...ports, ...parts, throttle: fullSpeed, metrics: createMetrics() }, options, operation);
     if (!backup.damage) await recordSoundBackup(database, log, backup.createdAt);
     return backup;

@@ -10,6 +10,7 @@ import { uploadsState } from '../../network/instance/media/feature.ts';
 import { readRows } from '../backup/saved-tables.ts';
 import { counted } from '../../text/counted.ts';
 import type { CopyPlan, PartResult } from './plan.ts';
+import type { StoredImages } from './system-location.ts';
 import type { TableSnapshot } from './table-snapshot.ts';
 
 /** Images are copied concurrently, because each copy mostly waits for a disk or S3. */
@@ -51,6 +52,12 @@ async function hasImages(address: StoreAddress, { ports, operation }: CopyPlan):
   const { done } = await ids.next();
   await ids.return(undefined);
   return !done;
+}
+
+/** Whether the stores are not those of the site, because they have none of its uploads. */
+export async function lacksAllUploads(images: readonly StoredImages[], snapshot: TableSnapshot | undefined): Promise<boolean> {
+  const uploads = await readOwners(snapshot);
+  return uploads.size > 0 && !images.some(({ ids }) => ids.some((id) => uploads.has(id)));
 }
 
 /** Maps image ids to their owners. */

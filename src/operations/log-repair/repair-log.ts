@@ -14,6 +14,7 @@ import { openDamagedLog } from './damaged-log.ts';
 import { openBackups } from './open-backups.ts';
 import { planRepair, type RepairFindings } from './plan-repair.ts';
 import { openOriginalReadModels, openReadModels, openSavedReadModels } from './read-models.ts';
+import { requireRememberedDatabase } from './remembered-database.ts';
 import { createFolder, replaceLogFile, requireSpaceForCopy, scratchFolder, writeVerified } from './replace-file.ts';
 import { findLocations } from './locations.ts';
 import { renewalMarkerOf } from '../continuous-backup/write/source.ts';
@@ -81,6 +82,7 @@ async function repair({ from, isDryRun, mayGiveUp, originalDatabase }: RepairReq
     : await openReadModels(directory, context).catch((error: Error) => void (databaseFailure = error.message));
   const damaged = await openDamagedLog(folder, operation.signal);
   stack.push('damaged log', damaged.close);
+  if (!original && !own) await requireRememberedDatabase(damaged, context);
   const storedId = damaged.descriptor?.id;
   if (own && storedId && !isAlike(storedId, own.logId)) await assertDatabaseMatchesLog(own.database, storedId);
   const isRestored = originalId !== undefined && storedId !== undefined;

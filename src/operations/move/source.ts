@@ -10,12 +10,13 @@ import type { Database } from '../../projections/postgres/database.ts';
 import { startEmbeddedPostgres } from '../../projections/postgres/embedded/server.ts';
 import { findCheckpoint } from '../../projections/runner/checkpoints.ts';
 import { startClusterServers } from '../log-copy/cluster-servers.ts';
-import { readOwners } from '../log-copy/copy-images.ts';
+import { lacksAllUploads } from '../log-copy/copy-images.ts';
 import { openLogToRead } from '../log-copy/log-address.ts';
 import { findImages, givenSettings, type StoredImages, type SystemAddress, type SystemLocation } from '../log-copy/system-location.ts';
 import { openSourceTables, takeSnapshot, type SourceTables, type TableSnapshot } from '../log-copy/table-snapshot.ts';
 import { allowsTemporaryTables } from '../verify/rebuild.ts';
 import { refuse, type MoveContext } from './context.ts';
+import { recallForReading } from '../remembered-settings/recall-for-reading.ts';
 
 export interface MoveSource {
   readonly address: SystemAddress;
@@ -36,9 +37,12 @@ export interface MoveSource {
  */
 export async function openSource(address: SystemAddress, context: MoveContext): Promise<MoveSource> {
   const { ports, stack } = context;
-  const location = await startServers(address, context);
-  const { log } = await openLogToRead(location.log, ports);
+  const given = await startServers(address, context);
+  const { log } = await openLogToRead(given.log, ports);
   stack.push('source log', () => log.close());
+  const recalled =
+    address.engine === 'cluster' ? {} : await recallForReading(context.config, { log, address }, ['database', 'media', 'siteKey']);
+  const location = { ...given, ...recalled };
   const end = (await confirmedEnd(log))?.position.commit ?? 0;
 
   const tables = await findTables(location, log, context);
@@ -47,9 +51,7 @@ export async function openSource(address: SystemAddress, context: MoveContext): 
   const snapshot = await takeSnapshot(tables, stack);
 
   const images = await findImages(location, context);
-  const uploads = await readOwners(snapshot);
-  if (uploads.size > 0 && !images.some(({ ids }) => ids.some((id) => uploads.has(id))))
-    refuse('the images of the source were not found: set STARLING_MEDIA to its media store');
+  if (await lacksAllUploads(images, snapshot)) refuse('the images of the source were not found: set STARLING_MEDIA to its media store');
 
   const usesDatabaseUrl = address.engine !== 'cluster' && tables.origin === 'DATABASE_URL';
   return { address, log, end, database, usesDatabaseUrl, snapshot, images, siteKey: await requireSiteKey(address, context) };

@@ -8,9 +8,10 @@ import { createSiteKey } from '../../platform/site-key.ts';
 import { clearRestore } from '../backup/restore.ts';
 import { readRows } from '../backup/saved-tables.ts';
 import { writeCopiedTables } from '../log-copy/copied-tables.ts';
-import { copyFiles } from '../log-copy/copy-images.ts';
+import { copyFiles, lacksAllUploads } from '../log-copy/copy-images.ts';
 import { findImages, findSiteKey } from '../log-copy/system-location.ts';
 import { snapshotTables } from '../log-copy/table-snapshot.ts';
+import { OperationFailed } from '../runtime/operation-failed.ts';
 import type { Fault } from '../verify/findings.ts';
 import { verifySystem } from '../verify/verify-system.ts';
 import { markRecovered } from './isolation.ts';
@@ -108,7 +109,14 @@ async function fill(
   const key = siteKey === undefined ? undefined : createSiteKey(siteKey, ports.random);
   if (snapshot) await writeCopiedTables(directory.path, rewindRows(readRows(snapshot.file), found, log, key));
   const media = { folder: directory.inside('media') };
-  for (const { store, ids } of await findImages(location, context))
+  const images = await findImages(location, context);
+  const isMediaGivenUp = context.config.stated.includes('media') && location.media === undefined;
+  if (source.backupTime === undefined && !isMediaGivenUp && (await lacksAllUploads(images, snapshot)))
+    throw new OperationFailed(
+      'BAD_REQUEST',
+      'the images of the source were not found: set STARLING_MEDIA to its media store or, if they are lost, to none',
+    );
+  for (const { store, ids } of images)
     await copyFiles(
       ids.filter((id) => found.images.has(id)),
       store,

@@ -9,6 +9,7 @@ import { givenSettings, requireSystem, type SystemAddress, type SystemLocation }
 import type { Backup } from '../backup/find-backups.ts';
 import type { RecoveryContext } from './context.ts';
 import { openSourceLog, type SourceDamage } from './damaged-source.ts';
+import { recallForReading } from '../remembered-settings/recall-for-reading.ts';
 
 export type SourceAddress = SystemAddress | { readonly engine: 'backup'; readonly backup: Backup };
 
@@ -22,8 +23,9 @@ export interface RecoverySource {
   readonly backupTime: string | undefined;
 }
 
-/** Opens a system for reading. A backup is restored below `scratch` or in TMPDIR. */
+/** Opens a system for reading. A backup is restored below `scratch`. A preview has none: it uses TMPDIR, and reads only the log. */
 export async function openSource(address: SourceAddress, scratch: string | undefined, context: RecoveryContext): Promise<RecoverySource> {
+  const needed = scratch === undefined ? [] : (['database', 'media', 'siteKey'] as const);
   const isFile = address.engine === 'lmdb' && (await stat(address.directory).catch(() => undefined))?.isFile();
   const source: SourceAddress = isFile ? { engine: 'backup', backup: address.directory } : address;
   const { location, manifest } =
@@ -32,7 +34,11 @@ export async function openSource(address: SourceAddress, scratch: string | undef
       : { location: await locate(source, context), manifest: undefined };
   const { log, damage } = await openSourceLog(location.log, context);
   context.stack.push('source log', () => log.close());
-  return { location, log, damage, logId: manifest?.logId ?? log.id, backupTime: manifest?.createdAt };
+  const recalled =
+    source.engine === 'lmdb' || source.engine === 'jetstream'
+      ? await recallForReading(context.config, { log, address: source }, needed)
+      : {};
+  return { location: { ...location, ...recalled }, log, damage, logId: manifest?.logId ?? log.id, backupTime: manifest?.createdAt };
 }
 
 async function openBackup(backup: Backup, scratch: string | undefined, { config, ports, operation, stack, onUnpacked }: RecoveryContext) {

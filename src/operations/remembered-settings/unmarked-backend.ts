@@ -1,43 +1,35 @@
 import { ConfigError } from '../../config/config.ts';
 import type { EventLog } from '../../events/event-log.ts';
+import { serverIdentityStream } from '../../network/federation/server/events.ts';
 import { registrationStream } from '../../network/identity/registration/events.ts';
 import { unlessDamaged } from '../../network/instance/damage/damage.ts';
 import { membersOnlyStream } from '../../network/instance/members-only/events.ts';
 import { creationStream } from '../../network/instance/new-site/events.ts';
+import { hasContent } from '../../network/state-loss.ts';
+import { beginsWithAny } from './log-beginning.ts';
 import type { Start } from './plan.ts';
 
-/** The beginning of a log shows how its site gets its users, and reading it does not delay a start. */
-const commitsMax = 1_000;
-
 /**
- * Releases up to 0.6.0 did not record `--backend-only`. If a product's server has created most accounts, and nobody has ever chosen who can
- * sign up or read, the operator has to say whether the site is public.
+ * Releases up to 0.6.0 did not record `--backend-only`, and their logs do not show whether a user signed up or was created. If a product's
+ * server takes part, and nobody has ever chosen to let people in, the operator has to say whether the site is public.
  * @throws {ConfigError}
  */
 export async function refuseUnmarkedBackend({ config, recorded }: Start, log: EventLog): Promise<void> {
   if (config.stated.includes('backendOnly') || recorded.has('backendOnly') || config.federation) return;
-  if (await unlessDamaged(looksLikeBackend(log), false))
+  if (await unlessDamaged(hasChosenAudience(log), false)) return;
+  const hasKeys = config.serverKeys.length > 0 && (await hasContent(log));
+  if (hasKeys || (await beginsWithAny(log, ({ type }) => type === 'ExternalIdLinked')))
     throw new ConfigError(
-      'STARLING_BACKEND_ONLY is not set, but a server key has created most accounts of this site, and its earlier release did not record ' +
-        'whether it is public. Start it once with --backend-only or, if anyone may read it and sign up, set STARLING_BACKEND_ONLY to false',
+      `STARLING_BACKEND_ONLY is not set, but this site has ${hasKeys ? 'a server key' : "a product's users"}, and its earlier release did not ` +
+        'record whether it is public. Start it once with --backend-only or, if anyone may read it, with STARLING_BACKEND_ONLY=false',
     );
 }
 
-async function looksLikeBackend(log: EventLog): Promise<boolean> {
-  for (const stream of [creationStream, registrationStream, membersOnlyStream]) if ((await log.head(stream)) !== 'no-stream') return false;
-  const end = (await log.tail())?.position.commit;
-  if (end === undefined) return false;
-  const types: string[] = [];
-  const reading = new AbortController();
-  try {
-    let commits = 0;
-    for await (const batch of log.subscribe('start', reading.signal)) {
-      for (const { events } of batch) types.push(...events.map(({ type }) => type));
-      if ((commits += batch.length) >= commitsMax || batch.at(-1)!.commit >= end) break;
-    }
-  } finally {
-    reading.abort();
-  }
-  const count = (wanted: string) => types.filter((type) => type === wanted).length;
-  return count('ExternalIdLinked') > 0 && 2 * count('ExternalIdLinked') >= count('UserRegistered');
+async function hasChosenAudience(log: EventLog): Promise<boolean> {
+  for (const stream of [creationStream, membersOnlyStream, serverIdentityStream]) if ((await log.head(stream)) !== 'no-stream') return true;
+  // The operator of a backend may have closed the registration as a precaution.
+  for await (const commits of log.read(registrationStream))
+    if (commits.flatMap(({ events }) => events).some((event) => event.type === 'RegistrationModeChanged' && event.mode !== 'CLOSED'))
+      return true;
+  return false;
 }

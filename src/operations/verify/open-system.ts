@@ -13,25 +13,37 @@ import type { ShutdownStack } from '../../node/shutdown-stack.ts';
 import { configuredLog, openLogToRead, type LogPorts } from '../log-copy/log-address.ts';
 import { allowsTemporaryTables } from './rebuild.ts';
 import type { System } from './verify-system.ts';
+import { recallForReading } from '../remembered-settings/recall-for-reading.ts';
 
 /**
- * Opens the log and the database of a running or stopped system, read-only.
+ * Opens the log and the database of a running or stopped system, read-only. `media` is set only `withMedia`.
+ * @throws {ConfigError}
  * @throws {LogUnavailable}
  * @throws {DatabaseUnavailable}
  */
-export async function openSystem(config: Config, ports: LogPorts, stack: ShutdownStack): Promise<System> {
-  const { log } = await openLogToRead(configuredLog(config), ports);
+export async function openSystem(
+  config: Config,
+  ports: LogPorts,
+  stack: ShutdownStack,
+  { withMedia } = { withMedia: false },
+): Promise<System & Pick<Config, 'media'>> {
+  const address = configuredLog(config);
+  const { log } = await openLogToRead(address, ports);
   stack.push('event log', () => log.close());
+  // The log of a cluster can be checked without its database.
+  const needed = [...(config.logEngine === 'lmdb' ? (['database'] as const) : []), ...(withMedia ? (['media'] as const) : [])];
+  const recalled = { ...config, ...(await recallForReading(config, { log, address }, needed)) };
+  const media = withMedia ? recalled.media : undefined;
   const target = config.databaseUrl === undefined ? await openEmbeddedDatabase(config, ports, stack) : { url: config.databaseUrl };
   const database = target && (await openDatabase(target, { logger: ports.logger, applicationName: 'starling verify', readOnly: true }));
   if (database) stack.push('database', () => database.close());
-  if (database === undefined || (await allowsTemporaryTables(database))) return { log, database };
+  if (database === undefined || (await allowsTemporaryTables(database))) return { log, database, media };
   const scratch = await scratchDatabase(ports, stack).catch((cause: unknown) => {
     const advice =
       'set DATABASE_URL to a primary server and a role with the TEMPORARY privilege, or allow verify to start its own PostgreSQL under TMPDIR';
     throw new Error(`verify needs temporary tables: ${advice}. Starting PostgreSQL failed: ${(cause as Error).message}`, { cause });
   });
-  return { log, database, scratch };
+  return { log, database, scratch, media };
 }
 
 /**

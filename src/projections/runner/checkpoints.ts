@@ -51,7 +51,8 @@ export async function assertDatabaseMatchesLog(db: Queryable, logId: LogId): Pro
   if (other === undefined) return;
   const schemas = all.map(({ projection }) => projection).join(', ');
   throw new DatabaseOfAnotherLog(
-    `this database contains the read models of the log ${other.log_id}, but this log is ${logId}. If the disk with the original log was moved or is not mounted, ` +
+    `this database contains the read models of the log ${other.log_id}, but this log is ${logId}. In a cluster, use the same ` +
+      `--log, --space and log servers as before. If the disk with the original log was moved or is not mounted, ` +
       `make it available again. Otherwise give each log its own database, or empty this one (drop its schemas ${schemas} and starling) to rebuild it from this log`,
   );
 }

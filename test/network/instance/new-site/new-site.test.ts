@@ -72,6 +72,7 @@ describe('a site that nobody has set up', () => {
 });
 
 test('a site whose log is from an earlier release stays open', async () => {
-  const system = await start({ livedIn: true, publicUrl: 'https://club.example' });
+  const system = await startWholeSystem({ livedIn: true, awaitsSetup: true, publicUrl: 'https://club.example' });
+  onTestFinished(() => system.stop());
   expect(await tryAccess(otherMachine, system.urls[0])).toEqual(admitted);
 });

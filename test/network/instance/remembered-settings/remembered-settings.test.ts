@@ -1,4 +1,4 @@
-import { cp, readFile, rm } from 'node:fs/promises';
+import { cp, readFile, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { readConfig, type RawSettings } from '../../../../src/config/config.ts';
@@ -22,6 +22,10 @@ import { tempDir } from '../../../support/temp-dir.ts';
 import { signUp } from '../../../support/user-client.ts';
 import { eventually } from '../../../support/wait-for.ts';
 import { startTestPostgres } from '../../../support/postgres.ts';
+import type { DomainEvent } from '../../../../src/events/event-types.ts';
+import { recordedMode } from '../../../../src/network/identity/registration/mode-store.ts';
+import { systemStreamsOf } from '../../../../src/operations/runtime/system-streams.ts';
+import { postImages, upload } from '../../../support/images.ts';
 
 const operation = { signal: new AbortController().signal, report: () => undefined };
 
@@ -45,6 +49,24 @@ async function backedUp({ node }: LocalNode): Promise<void> {
     return Boolean(status?.fullBackupAt) && status?.lagSeconds === 0;
   };
   await eventually(isCurrent, 'the backup is up to date');
+}
+
+async function postImage({ node }: LocalNode): Promise<void> {
+  const [{ token }] = await signUp(node.url!, 'ada');
+  await postImages(node.url!, token!, [{ id: (await upload(node.url!, token!)).id }]);
+}
+
+/** A log without the record of its creation, in which each user has registered and then caused these events. */
+async function dataOfEarlierRelease(users: Record<string, readonly DomainEvent[]>): Promise<string> {
+  const data = await freshData('earlier');
+  const log = await openLmdbLog({ eventTypes, directory: join(data, 'log'), random: systemRandom, logger: silentLogger });
+  for (const [name, later] of Object.entries(users)) {
+    const handle = parseHandle(name)!;
+    const events = [{ type: 'UserRegistered', handle, name, passwordHash: '' }, ...later] as const;
+    await log.append(userStreamOf(userIdOf(handle, log.namespace)), 'no-stream', { time: Date.now(), events });
+  }
+  await log.close();
+  return data;
 }
 
 test('a backend stays closed until a start says otherwise', { tags: 'journey' }, async () => {
@@ -113,18 +135,53 @@ test('the first start after an upgrade continues the backup that the database na
   expect((await settingsOf({ data })).backupTo).toEqual({ folder: location });
 });
 
-test("the first start after an upgrade asks whether a site with only a product's users is public", async () => {
-  const data = await freshData('unmarked');
-  const log = await openLmdbLog({ eventTypes, directory: join(data, 'log'), random: systemRandom, logger: silentLogger });
-  const handle = parseHandle('ada')!;
-  const events = [
-    { type: 'UserRegistered', handle, name: 'Ada', passwordHash: '' },
-    { type: 'ExternalIdLinked', externalId: '7' },
-  ] as const;
-  await log.append(userStreamOf(userIdOf(handle, log.namespace)), 'no-stream', { time: Date.now(), events }).finally(() => log.close());
-  await expect(settingsOf({ data })).rejects.toThrow(/^STARLING_BACKEND_ONLY is not set/);
+test("after an upgrade, neither a start, an import nor an export takes a site with a product's user for public", async () => {
+  const data = await dataOfEarlierRelease({ ada: [{ type: 'ExternalIdLinked', externalId: '7' }], bob: [], cy: [] });
+  for (const job of [undefined, 'import', 'export-user'])
+    await expect(run({ data }, () => undefined, job)).rejects.toThrow(/^STARLING_BACKEND_ONLY is not set/);
   await settingsOf({ data, backendOnly: 'false' });
   expect((await settingsOf({ data })).backendOnly).toBe(false);
+});
+
+test('after an upgrade, a site with a server key is asked whether it is public, unless it has admitted people', async () => {
+  const [data, serverKeys] = [await dataOfEarlierRelease({ ada: [] }), 'k'.repeat(40)];
+  const setMode = (mode: 'OPEN' | 'CLOSED') =>
+    run({ data }, ({ node }) => recordedMode.change(systemStreamsOf(node), () => [{ type: 'RegistrationModeChanged', mode }]));
+  await expect(settingsOf({ data, serverKeys })).rejects.toThrow(/^STARLING_BACKEND_ONLY is not set/);
+  await setMode('CLOSED');
+  await expect(settingsOf({ data, serverKeys })).rejects.toThrow(/^STARLING_BACKEND_ONLY is not set/);
+  await setMode('OPEN');
+  expect((await settingsOf({ data, serverKeys })).backendOnly).toBe(false);
+});
+
+test('a site changes its media store only to one with its uploads, unless they are given up', async () => {
+  const [data, stores] = [await freshData('stores'), await tempDir('stores')];
+  const [first, copy, empty] = ['first', 'copy', 'empty'].map((name) => join(stores, name)) as [string, string, string];
+  await run({ data, media: first }, postImage);
+  const refusal = `${copy} lacks this site's uploads. Set it to the previous store, ${first},`;
+  for (const job of [undefined, 'erase']) await expect(run({ data, media: copy }, () => undefined, job)).rejects.toThrow(refusal);
+  expect((await settingsOf({ data })).media).toEqual({ folder: first });
+
+  await cp(first, copy, { recursive: true });
+  await settingsOf({ data, media: copy });
+  await expect(settingsOf({ data, media: empty })).rejects.toThrow(`the previous store, ${copy},`);
+  await run(
+    { data, media: empty },
+    ({ runOperation }) => runOperation({ job: 'repair-media', arguments: { giveUp: true } }, operation),
+    'repair-media',
+  );
+  expect((await settingsOf({ data, media: empty })).media).toEqual({ folder: empty });
+});
+
+test('the first start after an upgrade asks for the store that has the uploads', async () => {
+  const [data, media] = [await dataOfEarlierRelease({ bob: [] }), join(await tempDir('store'), 'media')];
+  await run({ data }, postImage);
+  await rename(join(data, 'media'), media);
+  await expect(settingsOf({ data })).rejects.toThrow(`${data}/media lacks this site's uploads`);
+  await rm(join(data, 'postgres'), { recursive: true });
+  await expect(settingsOf({ data })).rejects.toThrow(/^STARLING_MEDIA is not set.*DATABASE_URL/);
+  expect(await exists(join(data, 'postgres'))).toBe(false);
+  expect((await settingsOf({ data, media })).media).toEqual({ folder: media });
 });
 
 test('a site does not switch to an empty database, unless its own is lost', async () => {
