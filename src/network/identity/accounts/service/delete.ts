@@ -16,9 +16,9 @@ interface DeleteAccountInput {
 
 export async function deleteAccount(context: Context, input: DeleteAccountInput): Promise<Result> {
   const viewerId = viewerOf(context);
-  if (!context.hasServerKey && (await isOnlyOperator(context, viewerId))) return fail('only-operator');
   const failure = context.hasServerKey ? undefined : await requireReauthentication(context, input.password);
   if (failure) return failure;
+  if (!context.hasServerKey && (await isOnlyOperator(context, viewerId))) return fail('only-operator');
   const result = await sendCommand(context, { type: 'DeleteAccount' }, input.commandId);
   if (result.accepted) await context.services.sessions.endAll(viewerId, result.position);
   return toResult(result, 'password');
