@@ -26,7 +26,7 @@ import { createAccounts } from './people/accounts.ts';
 import { digestOfTables } from './people/file-origins.ts';
 import { withoutNamesakes } from './people/mentions.ts';
 import { planUsers } from './people/plan-users.ts';
-import { addressRecording, registration } from './people/register.ts';
+import { recordAddresses, registration } from './people/register.ts';
 import { narrowEarlierPosts } from './narrow-posts.ts';
 import { withRedatedIds } from './redated-posts.ts';
 import type { CheckContext } from './user-index.ts';
@@ -141,9 +141,7 @@ export async function importCheckedFiles(
   });
   // Somebody may have signed up with one of the names in the meantime.
   if (registered.repeated > users.filter((user) => existing.has(user)).length) await planUsers(files, localAccounts);
-  const { users: unrecorded, toCommand: recordAddress } = addressRecording(plan, localAccounts);
-  if (unrecorded.length > 0)
-    await send({ name: 'users', total: unrecorded.length, items: inBatches(unrecorded), userOf: (user) => user, toCommand: recordAddress });
+  await recordAddresses(plan, localAccounts, context);
   const inactiveCount = inactiveUsers.list().length;
   let followed = emptyResult;
   if (follows !== undefined)

@@ -305,6 +305,7 @@ async function doEverything(system: WholeSystem, handle: (typeof handles)[number
   const keyId = digestOf('key');
   await execute('AddPasskey', { keyId, credentialId: secret, publicKey: secret, domain: 'localhost', name: secret });
   await execute('RemovePasskey', { keyId });
+  await execute('RecordOrigin', { digest });
   await execute('EndSession', { sessionId: digest });
   await execute('LinkIdentity', { identity: digest });
   await execute('UnlinkIdentity');

@@ -1,23 +1,30 @@
 import { hash } from 'node:crypto';
 import { setImmediate as nextTurn } from 'node:timers/promises';
+import type { CommandRequest } from '../../actors/command-attempt.ts';
+import type { DomainEvent } from '../../events/event-types.ts';
 import { type CommandId, userIdOf, userStreamOf } from '../../events/ids.ts';
 import type { Handle } from '../../platform/handle.ts';
 import { createCommandIds, isImportCommandId } from '../authors.ts';
 import type { ImportFiles } from '../check-files.ts';
 import type { ImportContext } from '../context.ts';
+import { commandRequest } from '../sending/send-commands.ts';
 import { type FileUser, handleOf } from '../users.ts';
 import { type PersonOrigin, tableOrigin } from './origin.ts';
 
-// The same username here and in a file does not make the same person. An import records an account's origin in the id of a command, which the
-// log keeps forever. An existing account matches a person only if it has their origin, or if the operator names it. An account from a table
-// matches a table of other people too, but only until somebody uses it.
+// The same username here and in a file does not make the same person. An existing account matches a person only if it has their origin, or if
+// the operator names it. An account from a table matches a table of other people too, but only until somebody uses it.
+//
+// The origin is in the id of the command that created the account. An erasure removes that id once the name or the password has changed, so
+// an archive's address gets an event too.
 
 /** `named`: only the operator's word connects the account with the person. `namesake`: nothing does. */
 export type Match = 'absent' | 'same' | 'named' | 'namesake' | 'deleted';
 
 export interface Accounts {
-  /** The id of the command that gives an account this origin. */
+  /** The id of the command that creates an account with this origin. */
   commandIdOf(handle: Handle, origin: PersonOrigin): CommandId;
+  /** The command that records an address, unless the account has it. */
+  findRecording(handle: Handle, address: PersonOrigin): Promise<CommandRequest | undefined>;
   match(handle: Handle, origins: readonly PersonOrigin[]): Promise<Match>;
   /** The account of the person with this address, if the operator has named it. It may have another handle than they had. */
   findNamed(origin: PersonOrigin): Promise<Handle | undefined>;
@@ -31,13 +38,12 @@ export function createAccounts(context: ImportContext, { author, sameUsers = [] 
   const { log, namespace, signal } = context;
   const idOf = createCommandIds(namespace);
   const named = new Set([author ?? [], sameUsers === 'all' ? [] : sameUsers].flat().map(handleOf));
-  // An address is personal data, which a command id must not contain.
+  // An address is personal data.
+  const digestOf = (origin: PersonOrigin) => hash('sha256', `${namespace} ${origin}`, 'base64url');
+  const isRecordOf = (event: DomainEvent, origin: PersonOrigin) => event.type === 'OriginRecorded' && event.digest === digestOf(origin);
+  const read = (handle: Handle) => log?.read(userStreamOf(userIdOf(handle, namespace))) ?? [];
   const commandIdOf: Accounts['commandIdOf'] = (handle, origin) =>
-    idOf(
-      'register',
-      handle,
-      ...(origin === tableOrigin ? [tableOrigin, tablesDigest] : [hash('sha256', `${namespace} ${origin}`, 'base64url').slice(0, 22)]),
-    );
+    idOf('register', handle, ...(origin === tableOrigin ? [tableOrigin, tablesDigest] : [digestOf(origin).slice(0, 22)]));
   // Earlier releases recorded no origin.
   const isFromTable = (handle: Handle, id: CommandId | undefined) =>
     id === idOf('register', handle) || id?.startsWith(idOf('register', handle, tableOrigin, '')) === true;
@@ -45,10 +51,11 @@ export function createAccounts(context: ImportContext, { author, sameUsers = [] 
   async function match(handle: Handle, origins: readonly PersonOrigin[]): Promise<Match> {
     const unproven = sameUsers === 'all' || named.has(handle) ? 'named' : 'namesake';
     let found: Match = 'absent';
-    for await (const commits of log?.read(userStreamOf(userIdOf(handle, namespace))) ?? []) {
+    for await (const commits of read(handle)) {
       const ids = origins.map((origin) => commandIdOf(handle, origin));
       for (const { metadata, events } of commits) {
         if (metadata && ids.includes(metadata.commandId)) return 'same';
+        if (origins.some((origin) => isRecordOf(events[0], origin))) return 'same';
         if (events.some(({ type }) => type === 'AccountDeleted')) return 'deleted';
         if (events[0].type === 'UserRegistered')
           found = origins.includes(tableOrigin) && isFromTable(handle, metadata?.commandId) ? 'same' : unproven;
@@ -61,6 +68,11 @@ export function createAccounts(context: ImportContext, { author, sameUsers = [] 
   return {
     commandIdOf,
     match,
+    async findRecording(handle, address) {
+      for await (const commits of read(handle)) if (commits.some(({ events }) => isRecordOf(events[0], address))) return undefined;
+      const digest = digestOf(address);
+      return commandRequest(idOf('origin', digest), { type: 'RecordOrigin', digest });
+    },
     async findNamed(origin) {
       for (const handle of named) if ((await match(handle, [origin])) === 'same') return handle;
       return undefined;

@@ -1,6 +1,7 @@
 import type { CommandRequest } from '../../actors/command-attempt.ts';
-import type { Phase } from '../sending/run-phase.ts';
-import { commandRequest } from '../sending/send-commands.ts';
+import { userIdOf } from '../../events/ids.ts';
+import type { ImportContext } from '../context.ts';
+import { commandRequest, sendCommands } from '../sending/send-commands.ts';
 import { type FileUser, handleOf } from '../users.ts';
 import type { Accounts } from './accounts.ts';
 import { tableOrigin } from './origin.ts';
@@ -12,18 +13,16 @@ export function registration(user: FileUser, { originsOf }: UsersPlan, accounts:
   return commandRequest(accounts.commandIdOf(handle, originsOf(user)[0]!), { type: 'RegisterUser', handle, name: handle, passwordHash });
 }
 
-/**
- * The part of a phase that records the address of an account which did not begin with it, so that later imports find the person. Naming an
- * account for one table says nothing about other tables, so that origin is never added.
- */
-export function addressRecording({ users, originsOf, existing }: UsersPlan, accounts: Accounts) {
-  const lacksAddress = (user: FileUser) =>
-    originsOf(user).at(-1) !== tableOrigin && (originsOf(user).length > 1 || existing.get(user) === 'named');
-  const toCommand: Phase<FileUser>['toCommand'] = (user) => ({
-    commandId: accounts.commandIdOf(handleOf(user), originsOf(user).at(-1)!),
-    // This makes the log keep the id of a command that changes nothing.
-    clientChose: true,
-    command: { type: 'UpdateProfile' },
-  });
-  return { users: [...new Set([...users.filter(lacksAddress), ...[...existing.keys()].filter(lacksAddress)])], toCommand };
+/** Lets later imports find the people whom archives come from. Naming an account for one table says nothing about other tables. */
+export async function recordAddresses(
+  { users, originsOf, existing }: UsersPlan,
+  accounts: Accounts,
+  context: ImportContext,
+): Promise<void> {
+  const hasAddress = (user: FileUser) => originsOf(user).at(-1) !== tableOrigin;
+  for (const user of new Set([...users.filter(hasAddress), ...[...existing.keys()].filter(hasAddress)])) {
+    const handle = handleOf(user);
+    const request = await accounts.findRecording(handle, originsOf(user).at(-1)!);
+    if (request) await sendCommands(context, userIdOf(handle, context.namespace), [request]);
+  }
 }

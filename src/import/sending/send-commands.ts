@@ -72,8 +72,6 @@ const inactiveReasons: { readonly [Reason in Rejection]?: InactiveReason } = {
 
 /** The content of these commands may differ between two imports of the same thing: a text was edited, or a mute has less time left. */
 const mayDiffer = new Set<Command['type']>([
-  // The same id records the origin of an account that existed.
-  'RegisterUser',
   'CreatePost',
   'ImportPost',
   'EditPost',

@@ -1,6 +1,17 @@
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { outbox, postsOn, runImport, tweet, twitterFile, writeFiles, writeFolder, zipped, type Files } from '../../support/archives.ts';
+import {
+  outbox,
+  postsOn,
+  quiet,
+  runImport,
+  tweet,
+  twitterFile,
+  writeFiles,
+  writeFolder,
+  zipped,
+  type Files,
+} from '../../support/archives.ts';
 import { userIdOf } from '../../../src/events/ids.ts';
 import type { Handle } from '../../../src/platform/handle.ts';
 import { directWrites } from '../../support/direct-writes.ts';
@@ -64,6 +75,13 @@ describe('an existing account with the same username', () => {
     await importExport(exportOf('emil', 'old.example'), { author: 'emil' });
     expect((await importExport(exportOf('fay', 'old.example', 'emil'))).added).toMatchObject({ message: 1 });
     expect(await importExport(exportOf('emil', 'old.example'))).toMatchObject({ repeated: 1 });
+  });
+
+  test('keeps its origin through a new name and an erasure', async () => {
+    await importExport(exportOf('ida', 'old.example'));
+    await directWrites(system.node).send('ida', { type: 'UpdateProfile', name: 'Ida N.' });
+    await system.runOperation({ job: 'erase', arguments: { graceMs: 0 } }, quiet);
+    expect(await importExport(exportOf('ida', 'old.example'))).toMatchObject({ repeated: 1 });
   });
 
   test('stops an archive, messages, a table and follows before anything is written', async () => {

@@ -108,6 +108,7 @@ export const generators: Partial<Record<Command['type'], Generator>> = {
     language: 'de',
     trustedSince: time,
   }),
+  RecordOrigin: () => ({ digest: 'a'.repeat(43) }),
   EndSession: () => ({ sessionId: 'a'.repeat(43) }),
   EndSessions: nothing,
   DeleteAccount: ({ oneIn }) => ({ byOperator: oneIn(2) }),

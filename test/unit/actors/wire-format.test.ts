@@ -40,6 +40,7 @@ test.each<Command>([
   { type: 'ChangePassword', passwordHash: '$new' },
   { type: 'ChangePassword', passwordHash: '$new', byOperator: true },
   { type: 'ChangePassword', passwordHash: '$new', keptSession: 'x'.repeat(43) },
+  { type: 'RecordOrigin', digest: 'a'.repeat(43) },
   { type: 'EndSession', sessionId: 'a'.repeat(43) },
   { type: 'EndSessions' },
   { type: 'DeleteAccount' },

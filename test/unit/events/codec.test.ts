@@ -790,6 +790,7 @@ const version1: Record<
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["IdentityUnlinked",1]]]`,
     recordedOf({ type: 'IdentityUnlinked' }),
   ],
+  OriginRecorded: written('["OriginRecorded",1,"hash"]', { type: 'OriginRecorded', digest: 'hash' }),
   SessionEnded: [
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["SessionEnded",1,"hash"]]]`,
     recordedOf({ type: 'SessionEnded', sessionId: 'hash' }),
@@ -1189,6 +1190,7 @@ describe('the codec', () => {
       ReportClosed: [],
       PasswordChanged: ['passwordHash'],
       SessionEnded: [],
+      OriginRecorded: [],
       SessionsEnded: [],
       RecoveryCodeMade: ['codeHash'],
       RecoveryCodeUsed: [],

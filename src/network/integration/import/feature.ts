@@ -1,9 +1,12 @@
 import type { Feature } from '../../model/feature.ts';
 import type { ImportRunner } from './runner.ts';
+import { originCommands, originEvents } from './origins.ts';
 import { importsTable } from './table.ts';
 import { leaseWait } from '../../model/declarations/state-table.ts';
 
-export const importFeature: Feature = {
+export const importFeature: Feature<'import'> = {
+  events: originEvents,
+  commands: [originCommands],
   state: {
     migrations: [importsTable],
     tables: [
@@ -19,11 +22,17 @@ export const importFeature: Feature = {
       },
     ],
   },
-  export: { noneBecause: 'it stores only the counts of recent imports' },
+  export: { noneBecause: 'it stores only the counts of recent imports, and hashes' },
 };
 
 declare module '../../model/context.ts' {
   interface NetworkServices {
     readonly imports: ImportRunner;
+  }
+}
+
+declare module '../../model/feature.ts' {
+  interface FeatureTypes {
+    import: { events: typeof originEvents; commands: [typeof originCommands] };
   }
 }

@@ -99,7 +99,7 @@ test.for(['table', 'archive'])('importing the %s again restores neither an erase
       ? { 'posts.csv': `author,text\n${handle},${secret}\n${handle},kept\n` }
       : { 'outbox.json': outbox(handle, { content: secret }, { content: 'kept' }) },
   );
-  await runImport(system, { posts });
+  await runImport(system, { posts, sameUsers: handle });
   await system.caughtUp();
   const [{ id, text }] = await postsOn(user, handle, 'id text');
   expect(text).toBe(secret);
@@ -107,7 +107,7 @@ test.for(['table', 'archive'])('importing the %s again restores neither an erase
     expect(await user.act(mutation, input)).toBe('ok');
     await eraseLog(system);
     const tail = await system.node.log.tail();
-    await runImport(system, { posts });
+    await runImport(system, { posts, sameUsers: handle });
     expect(await system.node.log.tail()).toEqual(tail);
   }
 });

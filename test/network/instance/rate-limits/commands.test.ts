@@ -110,6 +110,7 @@ test.each([
       'PurgeReport',
       'RecordAdmission',
       'RecordEmailAddress',
+      'RecordOrigin',
       'RecordResetLink',
       'RecoverAccount',
       'RegisterUser',
