@@ -49,8 +49,8 @@ test("a start without --operators lets nobody take an operator's handle", async 
   const data = await freshData('operators');
   await (await start(data, '--operators', 'boss')).stop();
   const { url } = await start(data);
-  const signUp = 'mutation { register(input: { handle: "boss", password: "correct horse" }) { userErrors { code } } }';
-  expect((await gql(url, signUp)).register.userErrors).toEqual([{ code: 'handle-taken' }]);
+  const mutation = 'mutation { register(input: { handle: "boss", password: "correct horse" }) { userErrors { code } } }';
+  expect((await gql(url, mutation)).register.userErrors).toEqual([{ code: 'handle-taken' }]);
 });
 
 test('commands that open the stores themselves use the remembered media directory, and ask for the database', async () => {
