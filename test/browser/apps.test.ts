@@ -88,6 +88,7 @@ describe.skipIf(chromium === undefined)('real apps (skipped without Chromium)', 
     if (!existsSync(tootProgram)) skip('toot is not installed');
     const setMembersOnly = (state: string) => runStarling(['members-only', state, '--data', join(directory.path, 'data')]);
     onTestFinished(async () => void (await setMembersOnly('off')));
+    await runStarling(['registration', 'open', '--data', join(directory.path, 'data')]);
     expect((await setMembersOnly('on')).output).toContain('Only members can read the site.\nRegistration is open');
     const site = await open(`${url}/join`);
     await submit(site, { Username: 'ada', Password: password });

@@ -106,8 +106,9 @@ export const eraseV7: Correction = ({ steps }) => {
   }
 };
 
-/** The event feed showed deleted posts. */
+/** The event feed showed deleted posts, and a notice the name of a deleted channel. */
 export const eraseV8: Correction = ({ steps }) => {
+  for (const { answer } of steps) for (const channel of answer?.deletedChannels ?? []) channel.name = '';
   for (const event of find(steps, 'the events of the feed').answer as FeedEvent[])
     if (/forget-(?!purged-by-operator)/.test(JSON.stringify(event.data))) Object.assign(event, { redacted: true, data: {} });
 };

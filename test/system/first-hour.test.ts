@@ -110,12 +110,12 @@ test('a new site supports posting, subscribing and logging out, and survives a r
   expect(live.closed).toBeUndefined();
 
   // Statistics count the events by type.
-  await eventually(async () => (await request('{ statistics { amount } }')).statistics.amount === 11, 'all eleven events are counted');
+  await eventually(async () => (await request('{ statistics { amount } }')).statistics.amount === 12, 'all twelve events are counted');
   const { statistics } = await request('{ statistics { runs { edges { node { endedAt byType { type amount } } } } } }');
   const [{ node: run }] = statistics.runs.edges;
   const amounts = run.byType.map(({ type, amount }: { type: string; amount: number }) => [type, amount]);
   expect(run.endedAt).toBeNull();
-  expect(Object.fromEntries(amounts)).toEqual({ UserRegistered: 2, PostCreated: 5, UserFollowed: 2, UserUnfollowed: 1, PostDeleted: 1 });
+  expect(Object.fromEntries(amounts)).toEqual({ UserRegistered: 2, PostCreated: 5, UserFollowed: 2, UserUnfollowed: 1, PostDeleted: 1, Private: 1 });
 
   // Cursors stay valid across a restart, and subscriptions can resume from a cursor or a position.
   const page = (await request(home, { first: 2 }, ada.token)).homeTimeline;

@@ -102,7 +102,7 @@ test('an erasure sends nothing, and keeps the deliveries that are waiting', asyn
 
 test('an import sends and lists nothing, even if its posts are recent', async () => {
   const notes = [{ content: 'Imported, old' }, { content: 'Imported, recent', published: new Date().toISOString() }];
-  await runImport(system, { posts: await writeFiles({ 'outbox.json': outbox('ada', ...notes) }) });
+  await runImport(system, { posts: await writeFiles({ 'outbox.json': outbox('ada', ...notes) }), author: 'ada' });
   await importerFor(system, 'ada').post('Imported by the user', Date.now());
   expect(JSON.stringify(await postsOn(ada, 'ada')).match(/Imported/g)).toHaveLength(3);
   expect(await takeDeliveries()).toEqual([]);
