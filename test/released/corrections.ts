@@ -106,11 +106,20 @@ export const eraseV7: Correction = ({ steps }) => {
   }
 };
 
-/** The event feed showed deleted posts, and a notice the name of a deleted channel. */
+/** The responses showed deleted posts, the name of a deleted channel and the former profiles of others, one of which a revert brought back. */
 export const eraseV8: Correction = ({ steps }) => {
-  for (const { answer } of steps) for (const channel of answer?.deletedChannels ?? []) channel.name = '';
-  for (const event of find(steps, 'the events of the feed').answer as FeedEvent[])
+  for (const step of steps.filter(({ answer }) => answer !== undefined))
+    step.answer = JSON.parse(JSON.stringify(step.answer).replaceAll('"Offers, deleted"', '""'));
+  const events: FeedEvent[] = find(steps, 'the events of the feed').answer;
+  const formerProfiles = ['Board', 'Taken', 'Square'].map((name) => events.find(({ data }) => 'name' in data && data.name === name)!);
+  for (const { data } of formerProfiles) Object.assign(data, { name: '' }, 'description' in data && { description: '' });
+  for (const event of events)
     if (/forget-(?!purged-by-operator)/.test(JSON.stringify(event.data))) Object.assign(event, { redacted: true, data: {} });
+
+  const { channel } = find(steps, 'reverted for ada').answer;
+  channel.name = 'Circle';
+  channel.latestRevert.results[0].outcome = 'UNAVAILABLE';
+  Object.assign(channel.latestRevert, { reverted: 2, skipped: 1 });
 };
 
 function find(steps: readonly Step[], name: string): Step {

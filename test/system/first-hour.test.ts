@@ -115,7 +115,14 @@ test('a new site supports posting, subscribing and logging out, and survives a r
   const [{ node: run }] = statistics.runs.edges;
   const amounts = run.byType.map(({ type, amount }: { type: string; amount: number }) => [type, amount]);
   expect(run.endedAt).toBeNull();
-  expect(Object.fromEntries(amounts)).toEqual({ UserRegistered: 2, PostCreated: 5, UserFollowed: 2, UserUnfollowed: 1, PostDeleted: 1, Private: 1 });
+  expect(Object.fromEntries(amounts)).toEqual({
+    UserRegistered: 2,
+    PostCreated: 5,
+    UserFollowed: 2,
+    UserUnfollowed: 1,
+    PostDeleted: 1,
+    Private: 1,
+  });
 
   // Cursors stay valid across a restart, and subscriptions can resume from a cursor or a position.
   const page = (await request(home, { first: 2 }, ada.token)).homeTimeline;
