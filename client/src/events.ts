@@ -3,7 +3,7 @@
 /** Every type of event that this version knows. Later versions add more. */
 export type FeedEventType = keyof EventData;
 
-type DefaultType = Exclude<FeedEventType, 'post.purged' | 'post.restored' | 'thread.locked' | 'thread.unlocked'>;
+type DefaultType = Exclude<FeedEventType, 'post.narrowed' | 'post.purged' | 'post.restored' | 'thread.locked' | 'thread.unlocked'>;
 
 /**
  * An event of the feed. Check `type` to narrow `data`, and ignore unknown types. Without a type argument, the union never grows, so it

@@ -28,7 +28,7 @@ export function describeFields(fields: PublicFields): { name: string; type: stri
 }
 
 /** These came after 0.5.0. In the default union, they would keep an exhaustive `switch` from compiling. */
-const laterTypes = ['post.purged', 'post.restored', 'thread.locked', 'thread.unlocked'];
+const laterTypes = ['post.narrowed', 'post.purged', 'post.restored', 'thread.locked', 'thread.unlocked'];
 
 /** The client's types of the event feed. */
 export function eventTypesModule(): string {

@@ -10,12 +10,14 @@ const root = join(import.meta.dirname, '../..');
 const current = join(root, 'client/src/index.ts');
 const withClient = Object.entries(releases).slice(Object.keys(releases).indexOf('0.4.0'));
 
-/** Where 0.4.0 and 0.5.0 contradict each other, so that one of them has to give way. */
+/** Where a later release contradicts an earlier one, so that one of them has to give way. */
 const contradictions: Readonly<Record<string, readonly string[]>> = {
   // 0.5.0 added types of rows, kinds of notifications, and the method `watchPosts`.
   '0.4.0': ['write MigrateOptions', 'read MigrationRow', 'read FeedNotification', 'write Client', 'write ServerClient'],
   // No union has exactly the kinds of both releases, so only the items of a call can be exhausted.
   '0.5.0': ['read FeedNotification'],
+  // This union is documented to have every type, and there is now `post.narrowed`.
+  '0.6.0': ['read FeedEventType'],
 };
 
 describe.for(withClient)('strict TypeScript for the client of %s', ([release, commit]) => {
