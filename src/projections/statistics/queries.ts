@@ -3,6 +3,7 @@ import { unpackPosition, positionOrNull, type Position } from '../../events/posi
 import { readPage, type List, type Page, type PageRange, type Rows } from '../pages.ts';
 import { plainArray, type Queryable } from '../postgres/database.ts';
 import { statisticsSchema } from './projection.ts';
+import { noRun } from './runs.ts';
 
 // A fast clock may have produced timestamps in the future. So a run's start is capped at its earliest event, and an open run's end at the
 // current time.
@@ -81,7 +82,7 @@ export async function readTotals(
     name: 'totals',
     text: `
       select
-        (select coalesce(sum(amount), 0) from ${statisticsSchema}.types) as amount,
+        (select coalesce(sum(amount), 0) from ${statisticsSchema}.types where run_id <> '${noRun}') as amount,
         (select coalesce(sum(${runMs}), 0) from ${statisticsSchema}.runs run) as elapsed_ms,
         (select place from starling.checkpoints where projection = '${statisticsSchema}') as read_at`,
   });

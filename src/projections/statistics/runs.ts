@@ -25,6 +25,9 @@ export const runs = toTableSql({
   uniqueIndexes: { runs_by_place: '(place)' },
 });
 
+/** Holds the counts of the settings that a node records before its run starts. Only a repair reads them, to learn what the log has lost. */
+export const noRun = '00000000-0000-0000-0000-000000000000' as RunId;
+
 export interface AssignedEvent {
   readonly run: RunId;
   readonly type: EventType;
@@ -46,7 +49,7 @@ export function assignEventsToRuns(commits: readonly RecordedCommit[], before: R
       if (event.type === 'RunStarted') run = event.runId;
       else if (event.type !== 'RunEnded' && run !== undefined)
         found.push({
-          run,
+          run: event.type === 'SettingRemembered' ? noRun : run,
           type: event.type === 'EventErased' ? (event.erasedType as EventType) : event.type,
           time,
           place: packEventPosition(commit, index),

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { RecordedCommit } from '../../../../src/events/event-log.ts';
+import { rememberedSettingsStream } from '../../../../src/network/instance/remembered-settings/events.ts';
 import { inSchema } from '../../../../src/projections/tables/table-sql.ts';
 import { tableSql } from '../../../../src/projections/projection.ts';
 import { statisticsProjection } from '../../../../src/projections/statistics/projection.ts';
@@ -55,6 +56,18 @@ describe('statistics', () => {
     expect(await readModel.runsById([runIdOf(7), runIdOf(1)])).toEqual([null, rows[1]]);
     const oldest = await readModel.runs({ take: 'last', count: 1 });
     expect(oldest).toMatchObject({ hasNextPage: false, hasPreviousPage: true, rows: [{ id: runIdOf(1) }] });
+  });
+
+  it('leave a finished run as it was when the next start records a setting', async () => {
+    const writer = createWriter();
+    const { readModel, reach } = await postgres.project(writer.log, [statisticsProjection]);
+    await writer.startRun(1, startTime);
+    await writer.register(1);
+    await writer.endRun(1, startTime + 3_000);
+    const setting = { type: 'SettingRemembered', name: 'backendOnly', value: 'true', logId: writer.log.id, location: '/data' } as const;
+    await reach(await writer.append(rememberedSettingsStream, [setting], startTime + 9_000));
+    expect(await readModel.statistics()).toMatchObject({ amount: 1, elapsedSeconds: 3 });
+    expect(await readModel.runsById([runIdOf(1)])).toMatchObject([{ amount: 1, byType: [{ type: 'UserRegistered' }] }]);
   });
 
   it('never report a negative duration when the clock was set back during a run', async () => {
