@@ -1,7 +1,8 @@
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { findNatsServer } from '../../src/operations/cluster/nats-server-binary.ts';
-import { seededRandom } from '../../src/platform/random.ts';
+import { ensureSiteKey } from '../../src/platform/disk/site-key-file.ts';
+import { seededRandom, systemRandom } from '../../src/platform/random.ts';
 import { startLeaderProbe, type LeaderProbe } from '../support/leader-probe.ts';
 import { writeClientRecords } from '../support/client-records.ts';
 import { startCluster, type ClusterProcess } from '../support/cluster-process.ts';
@@ -158,6 +159,13 @@ async function survivePartition(
     await proxy.close();
   }
 }
+
+/** Every gateway of a cluster must have the same site key and media store. */
+const gatewayEnv = async ({ env, directory }: ClusterProcess) => ({
+  ...env,
+  STARLING_SITE_KEY: await ensureSiteKey({ directory }, systemRandom),
+  STARLING_MEDIA: join(directory, 'media'),
+});
 
 describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
   test('reports its nodes, shard assignments and projection status', async () => {
@@ -318,7 +326,7 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
     const gateway = await startStarling({
       dataDirectory: await tempDir('gateway'),
       args: ['--roles', 'gateway'],
-      env: { ...cluster.env, NATS_URL: `nats://127.0.0.1:${proxy.port}` },
+      env: { ...(await gatewayEnv(cluster)), NATS_URL: `nats://127.0.0.1:${proxy.port}` },
     });
     const isReady = async () => (await fetch(`${gateway.url}/readyz`)).ok;
     try {
@@ -451,7 +459,7 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
     const uncached = await startStarling({
       dataDirectory: await tempDir('gateway'),
       args: ['--roles', 'gateway', '--timeline-memory', '0'],
-      env: { ...cluster.env },
+      env: await gatewayEnv(cluster),
     });
     cleanups.push(() => uncached.stop());
     const home = '{ homeTimeline(first: 100) { edges { cursor node { id text author { handle } } } pageInfo { hasNextPage } } }';
