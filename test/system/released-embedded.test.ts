@@ -5,8 +5,8 @@ import { releasedProgram } from '../support/released-version.ts';
 import { endOrphans, runStarling, startStarling } from '../support/starling-process.ts';
 import { createRetryingClient, type CommandField, type RetryingClient } from '../support/retrying-client.ts';
 
-// A downgrade works until the log contains an event that the released version cannot read. This requires an unchanged directory format, and
-// npm's PostgreSQL, which is the only one that the released version supports.
+// The first start records the site's settings in the log, which rules out a downgrade. The test uses npm's PostgreSQL, which is the only one
+// that the released version supports.
 
 let released: Awaited<ReturnType<typeof releasedProgram>>;
 beforeAll(async () => void (released = await releasedProgram('0.1.0')));
@@ -34,7 +34,7 @@ async function write(clients: readonly [RetryingClient, RetryingClient], round: 
   return (await accepted(ada, 'unfollow', { handle: 'bo' })).position;
 }
 
-test('a data directory can be downgraded and upgraded until it contains a newer event', async () => {
+test('an upgraded data directory keeps its data, and the released version then refuses it', async () => {
   const program = 'program' in released ? released.program : undefined;
   const dataDirectory = await freshData('back', { packaged: true });
   onTestFinished(() => endOrphans(dataDirectory));
@@ -55,28 +55,18 @@ test('a data directory can be downgraded and upgraded until it contains a newer 
   // A node that has just started may still be catching up.
   let atLeast = '';
   const read = () => gql(url, everything, { atLeast });
-  // A log that this version creates begins with a newer event, the erasure schedule.
-  await runWith(program, async () => undefined);
-  const written = await runWith(undefined, async () => {
+  const written = await runWith(program, async () => {
     for (const client of clients) await client.command('register', { handle: client.handle, password: 'correct horse battery' });
-    atLeast = await write(clients, 'new');
-    return read();
-  });
-  const continued = await runWith(program, async () => {
-    expect(await read()).toEqual(written);
     atLeast = await write(clients, 'released');
     return read();
   });
-  await runWith(undefined, async () => expect(await read()).toEqual(continued));
-  for (const version of [program, undefined]) {
-    const verified = await runStarling(['verify', '--data', dataDirectory], { program: version });
-    expect(verified, verified.output).toMatchObject({ exitCode: 0 });
-  }
-
   await runWith(undefined, async () => {
-    await clients[0].command('createPost', { text: 'new to the log', language: 'en' });
-    await write(clients, 'last');
+    expect(await read()).toEqual(written);
+    await write(clients, 'new');
   });
+  const verified = await runStarling(['verify', '--data', dataDirectory]);
+  expect(verified, verified.output).toMatchObject({ exitCode: 0 });
+
   const failedStart = await runStarling(['start', '--data', dataDirectory, '--port', '0'], { program });
   expect(failedStart).toMatchObject({ exitCode: 1, output: expect.stringContaining('does not know') });
   expect(failedStart.output).not.toContain('ready');
