@@ -51,9 +51,9 @@ export class Operators {
     return this.#isDashboardPublic || (viewerId !== null && this.named.includes(viewerId));
   }
 
-  /** Operators' handles are reserved, because anyone who registered one would become an operator. */
-  isReserved(userId: UserId): boolean {
-    return [this.#configured, this.#former, this.named].some((ids) => ids.includes(userId));
+  /** Operators' handles are reserved, because anyone who registered one would become an operator. A new operator may take a former one. */
+  isReserved(userId: UserId, becomesOperator = false): boolean {
+    return [this.#configured, becomesOperator ? [] : this.#former, this.named].some((ids) => ids.includes(userId));
   }
 
   /** @throws FORBIDDEN unless the viewer is an operator. */

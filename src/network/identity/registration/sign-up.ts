@@ -25,6 +25,7 @@ export interface SignUpRequest {
   readonly reason?: string | null | undefined;
   /** A trusted identity provider or a setup link has admitted this person, even if registration is closed. */
   readonly admitted?: boolean | undefined;
+  readonly becomesOperator?: boolean | undefined;
   /** The same person has already applied, possibly for another handle. */
   readonly hasPendingApplication?: boolean;
   readonly mailbox?: Applicant['mailbox'];
@@ -62,7 +63,7 @@ export async function signUp(context: Context, request: SignUpRequest): Promise<
   // Invitations have their own limit, and a whole school may share one IP address.
   const countAttempt = async () =>
     code || request.admitted || context.hasServerKey || enforceAttemptLimit(await services.attempts.register(context.clientInfo.address));
-  const isReserved = services.operators.isReserved(userId);
+  const isReserved = services.operators.isReserved(userId, request.becomesOperator);
 
   // If the user already exists, the actor decides, because a client may be retrying a command whose response was lost.
   if ((mode === 'OPEN' && !isReserved && !code && !application) || (await isRegistered(services, userId))) {

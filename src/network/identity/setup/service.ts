@@ -37,7 +37,7 @@ export async function redeemSetupLink(context: Context, input: RedeemInput): Pro
 async function appoint(context: Context, { account }: RedeemInput): Promise<RedeemResult> {
   const { services } = context;
   const result: RedeemResult = account
-    ? await register(context, { ...account, invitation: null }, { admitted: true })
+    ? await register(context, { ...account, invitation: null }, { hasSetupLink: true })
     : { ok: true, userId: viewerOf(context) };
   if (!result.ok) return { ...result, error: { ...result.error, field: ['account', ...(result.error.field ?? [])] } };
   await appointOperator(services.systemStreams, result.userId);

@@ -31,11 +31,15 @@ interface RegisterOptions {
   /** The new session belongs to this app. */
   readonly app?: AppGrant | undefined;
   /** Ignores the registration mode. */
-  readonly admitted?: boolean;
+  readonly hasSetupLink?: boolean;
 }
 
 /** Signs a user up with a password. */
-export async function register(context: Context, input: RegisterInput, { app, admitted }: RegisterOptions = {}): Promise<SessionResult> {
+export async function register(
+  context: Context,
+  input: RegisterInput,
+  { app, hasSetupLink }: RegisterOptions = {},
+): Promise<SessionResult> {
   const { services } = context;
   const { password, invitation, reason, commandId } = input;
   checkStorable(password, 'password');
@@ -52,7 +56,8 @@ export async function register(context: Context, input: RegisterInput, { app, ad
     invitation,
     reason,
     mailbox,
-    admitted,
+    admitted: hasSetupLink,
+    becomesOperator: hasSetupLink,
     commandId,
     command: async () => ({ type: 'RegisterUser', handle, name, passwordHash: await services.passwords.hash(password) }),
     async ownsApplication(application) {
