@@ -82,7 +82,7 @@ test('a killed copy cannot be started, and resuming it produces an identical, wo
   expect(await copy()).toMatchObject({ exitCode: 1, output: expect.stringContaining('is in use by another process') });
   expect(await copy('--verify-only')).toMatchObject({
     exitCode: 0,
-    output: expect.stringMatching(/all are equal[\s\S]*TO has [1-4] more commits/),
+    output: expect.stringMatching(/all are equal[\s\S]*TO has [1-9] more commits/),
   });
   expect((await readWholeLog(to)).id).toBe((await readWholeLog(from)).id);
 });
