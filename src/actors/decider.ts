@@ -133,7 +133,7 @@ export interface CommandDefinition<Handled extends { readonly type: string }, St
   fingerprintFields(command: Handled): readonly unknown[];
   /** Another command with the same fingerprint fields, if a use case chooses between the two. A retry may then arrive as either. */
   readonly fingerprintType?: string;
-  /** For a command that only stands in for another: that command's type and fingerprint fields, which replace its own. */
+  /** If this command substitutes for another, returns the other's type and fingerprint fields, which replace its own. */
   standsFor?(command: Handled): readonly unknown[];
   /**
    * Identifies the entity that the command affects, or returns undefined if it may affect any of the user's state.

@@ -1,4 +1,4 @@
-/** Who a person in the files is: their address on the server that an archive comes from, or `tableOrigin`. */
+/** The identity of an imported person: their address on the archive's server, or `tableOrigin`. */
 export type PersonOrigin = string;
 
 /** A table knows people only by name. See `createAccounts` for when two tables mean the same person. */

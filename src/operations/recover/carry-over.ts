@@ -14,7 +14,7 @@ export interface CarriedOver {
   readonly events: readonly DomainEvent[];
   /** The commit in which a withdrawal was made. */
   readonly commit?: number;
-  /** Who made it, or the restrictions that the rule considered. */
+  /** The authors of this restriction, or of the restrictions that the rule considered. */
   readonly authors: readonly Author[];
 }
 

@@ -7,7 +7,7 @@ import { parseChannelId } from '../../network/model/values/channel.ts';
 import type { Handle } from '../../platform/handle.ts';
 import { isImported } from './imports.ts';
 
-/** Who wrote a commit into the stream of another: a member of staff or a channel's manager, or an import or a migration. */
+/** The author of a commit in someone else's stream: a member of staff, a channel's manager, an import or a migration. */
 export type Author = StreamName | 'import';
 
 /** Whose later restrictions and withdrawals the operator wants undone: those in a stream, or those by an author. */

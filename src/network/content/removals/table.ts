@@ -5,7 +5,7 @@ import { wasDeleted } from '../../identity/accounts/inactive-accounts.ts';
 const matchPost = ({ postId }: { readonly postId: PostId }) => ({ post_id: postId });
 const removedBy = { PostRemoved: matchPost, PostRestored: matchPost, PostDeleted: matchPost };
 
-/** Who removed each post whose deletion is not final yet. The post itself is in `hidden_posts`. */
+/** Records the remover of each post whose deletion is not final yet. The post itself is in `hidden_posts`. */
 const postRemovals = readModelTable({
   name: 'post_removals',
   columns: {
