@@ -92,7 +92,7 @@ describe('a snapshot', () => {
     expect(await (await source.restore()).finish()).toEqual(await source.finish());
   });
 
-  it('is left out of a backup if space is short, the connection breaks, or it is ahead of the log', async () => {
+  it('is left out of a backup if space is short or the connection breaks', async () => {
     const { ports, database, snapshotDirectory } = await startSource();
     const terminate = async () => {
       await database.query({
@@ -103,7 +103,6 @@ describe('a snapshot', () => {
       [{ spareBytes: 1_000 }, /the disk has only/],
       [{ pauseIfDue: terminate }, /terminat|not available/],
       [{ pauseIfDue: () => Promise.reject(new Error('no space left on device')) }, /no space/],
-      [{ log: createWriter().log }, /not in the event log/],
     ] as const) {
       const result = await saveReadModels(snapshotDirectory, [networkProjection], {
         ...ports,
@@ -114,6 +113,19 @@ describe('a snapshot', () => {
       expect(result).toEqual({ saved: [], damage: [], skipped: [{ name: 'network', reason: expect.stringMatching(reason) }] });
       expect(await exists(join(snapshotDirectory, 'read-models'))).toBe(false);
     }
+  });
+
+  it('that is ahead of the log is saved for a repair, but no node can load it', async () => {
+    const { ports, snapshotDirectory } = await startSource();
+    const { log } = createWriter();
+    const result = await saveReadModels(snapshotDirectory, [networkProjection], {
+      ...ports,
+      log,
+      spareBytes: Infinity,
+      write: (_, writing) => writing,
+    });
+    expect(result).toEqual({ saved: ['network'], damage: [], skipped: [] });
+    await expect(readHeader(join(snapshotDirectory, 'read-models'), 'network', log)).rejects.toThrow('not in the event log');
   });
 });
 

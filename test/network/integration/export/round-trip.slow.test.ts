@@ -22,6 +22,9 @@ const mutate = async (caller: UserClient, mutation: string, input = '') => expec
 const onBoth = <const Handles extends readonly string[]>(...handles: Handles): Promise<[Users<Handles>, Users<Handles>]> =>
   Promise.all([signUp(source.urls[0], ...handles), signUp(target.urls[0], ...handles)]);
 
+/** The people have signed up on both sites. */
+const importHere = (files: object) => runImport(target, { ...files, sameUsers: 'all' });
+
 /** A folder of ZIP files. */
 async function exportsOf(...handles: string[]): Promise<string> {
   const folder = await tempDir('exports');
@@ -35,7 +38,7 @@ async function exportsOf(...handles: string[]): Promise<string> {
 async function moveAlone(handle: string): Promise<string> {
   const cwd = await exportsOf(handle);
   extractZip(join(cwd, `${handle}.zip`), cwd);
-  await runImport(target, { posts: join(cwd, 'outbox.json'), follows: join(cwd, 'follows.csv') });
+  await importHere({ posts: join(cwd, 'outbox.json'), follows: join(cwd, 'follows.csv') });
   return join(cwd, `${handle}.zip`);
 }
 
@@ -47,12 +50,12 @@ test('exports that are imported together keep threads, quotes and hidden replies
   await ada.post('He said', { quote: reply.id });
   await mutate(ada, 'hideAnswer', `id: "${(await ben.post('Rude', { inReplyTo: first.id })).id}"`);
   const posts = await exportsOf('ada', 'ben');
-  expect(await runImport(target, { posts })).toMatchObject({ posts: 5, added: { 'hidden post': 1 }, leftOut: [] });
+  expect(await importHere({ posts })).toMatchObject({ posts: 5, added: { 'hidden post': 1 }, leftOut: [] });
   const fields = 'text createdAt visibility inReplyTo { text inReplyTo { text } } quote { post { text } }';
   expect(await postsOn(benHere, 'ada', fields)).toEqual(await postsOn(ben, 'ada', fields));
   for (const user of [adaHere, benHere]) expect(await user.ask('{ unreadNotifications }')).toEqual({ unreadNotifications: 0 });
   const tail = await target.node.log.tail();
-  await runImport(target, { posts });
+  await importHere({ posts });
   expect(await target.node.log.tail()).toEqual(tail);
 });
 
@@ -62,11 +65,11 @@ test('follows and messages are kept, even if the account is already private on t
   await mutate(cem, 'sendMessage', 'to: ["dee"], text: "hello"');
   for (const user of [cem, cemHere]) await mutate(user, 'lockAccount');
   const posts = await exportsOf('cem', 'dee');
-  expect(await runImport(target, { posts, messages: posts })).toMatchObject({ follows: 1, added: { message: 1 } });
+  expect(await importHere({ posts, messages: posts })).toMatchObject({ follows: 1, added: { message: 1 } });
   const followers = async () => (await cemHere.ask('{ user(handle: "cem") { followerCount } }')).user.followerCount;
   expect(await followers()).toBe(1);
   await mutate(cemHere, 'removeFollower', 'handle: "dee"');
-  await runImport(target, { posts });
+  await importHere({ posts });
   expect(await followers()).toBe(0);
 });
 
@@ -79,7 +82,7 @@ test('a follow that the private account does not confirm is left out', async () 
     'spy/outbox.json': outbox('spy', { content: 'hi' }),
     'spy/following_accounts.csv': 'Account address\nkim@social.example\n',
   });
-  expect(await runImport(target, { posts })).toMatchObject({
+  expect(await importHere({ posts })).toMatchObject({
     follows: 0,
     added: { profile: 1 },
     leftOut: [{ what: expect.stringContaining('does not list') }],
@@ -105,7 +108,7 @@ test('a public account stays public, with its profile, pins, blocks and mutes', 
     foe: user(handle: "foe") { viewerBlocks } loud: user(handle: "loud") { viewerMutes viewerMutesUntil } }`;
   expect(await evaHere.ask(query)).toEqual(await eva.ask(query));
   expect(await postsOn(namesake, 'eva')).toEqual([{ text: 'pinned' }]);
-  expect(await runImport(target, { posts: zip })).not.toHaveProperty('added');
+  expect(await importHere({ posts: zip })).not.toHaveProperty('added');
 });
 
 test('posts keep reply controls, edit times and hidden totals; an orphaned reply stays a reply, and a quote becomes a link', async () => {
@@ -151,13 +154,13 @@ test('an import does not approve a declined follow request, even if its notifica
   await mutate(vicHere, 'unfollow', 'handle: "uma"');
   await target.caughtUp();
   await target.node.readSide!.database.query({ text: `delete from ${live}.notifications` });
-  expect(await runImport(target, { posts: await exportsOf('uma', 'vic') })).toMatchObject({ follows: 0 });
+  expect(await importHere({ posts: await exportsOf('uma', 'vic') })).toMatchObject({ follows: 0 });
   expect(await umaHere.ask('{ user(handle: "uma") { followerCount } }')).toEqual({ user: { followerCount: 0 } });
 });
 
 test('posts keep their quote policies', async () => {
   const [[quin], [quinHere]] = await onBoth('quin');
   for (const quotePolicy of ['EVERYBODY', 'FOLLOWERS', 'NOBODY']) await quin.post(quotePolicy, { quotePolicy });
-  await runImport(target, { posts: await exportsOf('quin') });
+  await importHere({ posts: await exportsOf('quin') });
   expect(await postsOn(quinHere, 'quin', 'text quotePolicy')).toEqual(await postsOn(quin, 'quin', 'text quotePolicy'));
 });
