@@ -1,9 +1,11 @@
 import type { Jobs } from '../../model/jobs/job.ts';
 import { deletionExpiry } from './deletions/expiry.ts';
 import { logHolds } from './holds/store.ts';
+import { latePosts } from './narrowing/late-posts.ts';
 
 export const jobs: Jobs = (services) => [
   deletionExpiry(services),
+  latePosts(services),
   {
     name: 'logging of holds',
     sends: false,

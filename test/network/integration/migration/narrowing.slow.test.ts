@@ -6,6 +6,10 @@ import { useProduct } from '../../../support/product.ts';
 import { createLink } from '../../content/channel-links/links.ts';
 import { migrateRows } from '../../../../src/network/integration/migration/migrate.ts';
 import { parseLines } from '../../../../src/network/integration/migration/rows/parse.ts';
+import { latePosts } from '../../../../src/network/integration/migration/narrowing/late-posts.ts';
+import type { UserId } from '../../../../src/events/ids.ts';
+import { newPostId } from '../../../../src/network/model/values/post-id.ts';
+import { directWrites } from '../../../support/direct-writes.ts';
 import { getEvents } from '../../../support/event-feed.ts';
 
 const product = useProduct();
@@ -48,6 +52,25 @@ test.for(['update', ''])('a row makes a channel and all its posts private (%s)',
   ).not.toContain('Only');
   expect(await codes(rows, 'compare')).toEqual([]);
   expect(await codes([channel(club, 'OPEN')], 'update'), 'it never opens again').toEqual(['conflict']);
+});
+
+test('a post that was on its way while its channel became private becomes private too', async () => {
+  const { services, node } = product.system;
+  const job = latePosts(services);
+  const { externalId: late } = await product.customer();
+  await send([channel('attic', 'OPEN'), member(late, 'attic')]);
+  const { id } = await findChannel('attic', 'id');
+  await send([channel('attic', 'INVITATION')]);
+  await job.run(quietOperation.signal);
+
+  const postId = newPostId(services.clock, node.random);
+  const command = { type: 'CreatePost', postId, text: 'Late', closed: false, channel: { id, open: true } };
+  await directWrites(node).sendTo((await userId(late)) as UserId, command);
+  await product.system.caughtUp();
+  const query = `{ post(id: "${postId}") { text } }`;
+  expect(await product.server.request(query)).toEqual({ post: { text: 'Late' } });
+  await job.run(quietOperation.signal);
+  expect([await product.server.request(query), await as(late, query)]).toEqual([{ post: null }, { post: { text: 'Late' } }]);
 });
 
 test('a channel that becomes private loses its links and is no default, and new posts wait for those who joined in Starling', async () => {

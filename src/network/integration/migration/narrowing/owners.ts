@@ -43,13 +43,8 @@ export async function narrowChannels({ services }: Pass, all: readonly ChannelRo
     );
     await waitForLogTail(services);
   }
-  const changed = new Set(closing.map(channelIdOf));
-  // Another round finds the posts that were on their way while the channel closed.
-  for (let round = 0; round < 2; round++) {
-    const posts = await findOpenPosts(services, rows.map(channelIdOf));
-    if (posts.length === 0) break;
-    await narrow(services, posts, 'channel');
-    for (const { channelId } of posts) changed.add(channelId!);
-  }
+  const posts = await findOpenPosts(services, rows.map(channelIdOf));
+  await narrow(services, posts, 'channel');
+  const changed = new Set([...closing.map(channelIdOf), ...posts.map(({ channelId }) => channelId)]);
   return rows.filter((row) => changed.has(channelIdOf(row)));
 }
