@@ -1,4 +1,4 @@
-# Point your Ingress or Gateway at this Service, and block /metrics, /readyz and /healthz there.
+# Point your Ingress or Gateway at this Service.
 apiVersion: v1
 kind: Service
 metadata: { name: starling }

@@ -1,5 +1,6 @@
 import type { IncomingMessage } from 'node:http';
 import type { TrustedProxies } from '../../config/addresses/trusted-proxies.ts';
+import { isPublicAddress } from '../../platform/http/public-address.ts';
 
 type Request = Pick<IncomingMessage, 'headers' | 'socket'> & { readonly httpVersion?: string };
 
@@ -14,13 +15,26 @@ const proxyHeaders = ['forwarded', 'via', 'x-forwarded-for', 'x-forwarded-host',
 
 /**
  * Whether the client runs on the gateway's own machine. A reverse proxy or a tunnel also connects from there, so any sign of one counts
- * against it: a public URL, a trusted proxy, a forwarding header, another host name or origin, or what nginx sends if it is not told
- * to forward anything: HTTP/1.0, or `Connection: upgrade` without an upgrade.
+ * against it, as do a public URL, a trusted proxy, and another host name or origin.
  */
-export function isLocalClient({ headers, socket, httpVersion }: Request, { publicUrl, trustedProxies }: Settings): boolean {
+export function isLocalClient(request: Request, { publicUrl, trustedProxies }: Settings): boolean {
+  const { headers, socket } = request;
   const { remoteAddress = '' } = socket;
   if (publicUrl !== undefined || !loopbackAddress.test(remoteAddress) || trustedProxies?.includes(remoteAddress)) return false;
-  if (httpVersion === '1.0' || (headers.connection?.toLowerCase() === 'upgrade' && headers.upgrade === undefined)) return false;
   const pageHost = /^https?:\/\/(.*)/.exec(headers.origin ?? '')?.[1] ?? 'localhost';
-  return [headers.host ?? '', pageHost].every((host) => loopbackHost.test(host)) && !proxyHeaders.some((name) => name in headers);
+  return [headers.host ?? '', pageHost].every((host) => loopbackHost.test(host)) && !showsProxy(request);
+}
+
+/** Whether the client connects directly from this machine or a private network, as a monitoring system does. */
+export function isPrivateClient(request: Request, { publicUrl }: Settings): boolean {
+  const { host = '' } = request.headers;
+  const usesPublicName = publicUrl !== undefined && new URL(publicUrl).host === host.toLowerCase() && !loopbackHost.test(host);
+  const address = (request.socket.remoteAddress ?? '').replace(/^::ffff:/, '');
+  return !isPublicAddress(address) && !usesPublicName && !showsProxy(request);
+}
+
+/** A forwarding header, or what nginx sends if it is not told to forward anything: HTTP/1.0, or `Connection: upgrade` without an upgrade. */
+function showsProxy({ headers, httpVersion }: Request): boolean {
+  if (httpVersion === '1.0' || (headers.connection?.toLowerCase() === 'upgrade' && headers.upgrade === undefined)) return true;
+  return proxyHeaders.some((name) => name in headers);
 }

@@ -10,6 +10,7 @@ import { badUserInput } from '../errors.ts';
 import { shareOf, type Siblings } from '../siblings.ts';
 import { addGraphqlRoute } from './graphql-route.ts';
 import { toListenError } from './listening.ts';
+import { isPrivateClient } from './local-client.ts';
 import { connectionCapacity } from './open-files.ts';
 import { HttpClientInfo, type ClientRequest } from './client-info.ts';
 import { Origins } from './origins.ts';
@@ -158,11 +159,15 @@ const exactPathOnly: RouteShorthandOptions = {
   },
 };
 
-function addMonitoringRoutes(app: FastifyInstance, { metrics }: GatewayServices, ready: GatewayOptions['ready']): void {
+function addMonitoringRoutes(app: FastifyInstance, services: GatewayServices, ready: GatewayOptions['ready']): void {
+  const { metrics } = services;
   app.get('/healthz', exactPathOnly, () => ({ status: 'ok' }));
   app.get('/readyz', exactPathOnly, async (_, reply) => {
     const readiness = await ready();
     return reply.code(readiness.ready ? 200 : 503).send({ status: readiness.ready ? 'ready' : 'not ready', ...readiness.details });
   });
-  app.get('/metrics', exactPathOnly, async (_, reply) => reply.header('content-type', metrics.contentType).send(await metrics.text()));
+  app.get('/metrics', exactPathOnly, async (request, reply) => {
+    if (isPrivateClient(request.raw, services)) return reply.header('content-type', metrics.contentType).send(await metrics.text());
+    return reply.code(403).send('Metrics are not public. Connect without a proxy from a private network, or use --metrics-port.\n');
+  });
 }

@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import type { Server } from 'node:http';
-import { connect } from 'node:net';
+import { connect, type Socket } from 'node:net';
+import { isPrivateClient } from '../../../src/gateway/http/local-client.ts';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { createGateway } from '../../../src/gateway/http/server.ts';
 import { createSchema } from '../../../src/gateway/graphql/schema.ts';
@@ -366,6 +367,22 @@ describe('the HTTP server', () => {
     const metrics = await (await fetch(`${system.url}/metrics`)).text();
     expect(metrics).toMatch(/starling_http_request_seconds_count\{route="\/graphql",status="400"\} \d+/);
     expect(metrics).toMatch(/starling_graphql_errors_total\{code="QUERY_TOO_COMPLEX"\} \d+/);
+  });
+
+  test('keeps the metrics from clients behind a proxy', async () => {
+    const response = await fetch(`${system.url}/metrics`, { headers: { 'x-forwarded-for': '10.0.0.7' } });
+    expect([response.status, await response.text()]).toEqual([403, expect.stringContaining('--metrics-port')]);
+  });
+
+  test.for([
+    ['10.0.0.7', '10.0.0.2:8080', true],
+    ['::ffff:127.0.0.1', 'localhost:8080', true],
+    ['127.0.0.1', 'Example.org', false],
+    ['8.8.8.8', '10.0.0.2:8080', false],
+    ['::ffff:8.8.8.8', 'localhost', false],
+  ] as const)('counts %s, which asks for the host %s, as a private client: %s', ([remoteAddress, host, isPrivate]) => {
+    const request = { headers: { host }, socket: { remoteAddress } as Socket };
+    expect(isPrivateClient(request, { publicUrl: 'https://example.org' })).toBe(isPrivate);
   });
 
   test('serves health checks and metrics only at their exact paths, so that a proxy can block them', async () => {
