@@ -24,8 +24,8 @@ import { protections } from './protections.ts';
 const sampleSize = 100;
 
 /**
- * A store without the uploads would answer 404, and erasures would miss the files in the previous one. The store that the site has been
- * using is not checked, because the site must run while it is unavailable. `start.config` must have the remembered settings.
+ * A store without the uploads would answer 404, and erasures would miss the files in the previous one. The files of the store that the
+ * site has been using are not checked, because the site must run while they are unavailable. `start.config` must have the remembered settings.
  * Returns the record of a default store that a site of an earlier release turns out to use, so that it is checked only once.
  * @throws {ConfigError}
  */
@@ -33,7 +33,8 @@ export async function refuseStoreWithoutUploads(start: Start, stores: OpenedStor
   const { config, logId, location } = start;
   const [previous, current] = [await findPreviousStore(start, stores), protections.media.describe(config)];
   const isStated = config.stated.includes('media');
-  if (previous === current || (current === none && (isStated || previous !== undefined))) return [];
+  if (current === none && (isStated || previous !== undefined)) return [];
+  if (previous === current) return refuseMissingFolder(start, stores, logger).then(() => []);
   const confirmed: RememberedSetting[] =
     start.isServer && !isStated ? [{ type: 'SettingRemembered', name: 'media', value: none, logId, location }] : [];
   const hasImages = () => beginsWithAny(stores.log, (event) => imagesInEvent(event).length > 0);
@@ -55,6 +56,18 @@ export async function refuseStoreWithoutUploads(start: Start, stores: OpenedStor
   throw new ConfigError(
     `STARLING_MEDIA: ${problem}. Set it to ${known ? `the previous store, ${known}` : 'the store that the site has been using'}, or copy all files from ` +
       'there first. If they are lost, run "starling media repair" with the new setting, and with --from BACKUP or --give-up',
+  );
+}
+
+/** A start would create the folder of an unmounted disk anew, and split the uploads between the two. */
+async function refuseMissingFolder(start: Start, stores: OpenedStores, logger: Logger): Promise<void> {
+  const { media } = start.config;
+  if (media === undefined || !('folder' in media)) return;
+  const files = join(media.folder, 'files');
+  if ((await exists(files)) || !(await sampleFiles(start, stores, logger))?.length) return;
+  throw new ConfigError(
+    `STARLING_MEDIA: ${files} is missing, but this site has uploads. Mount its disk or, if you have moved the store, set the variable to ` +
+      'its new path. If the files are lost, create that folder, and run "starling media repair"',
   );
 }
 

@@ -1,9 +1,11 @@
-import { realpath } from 'node:fs/promises';
+import { realpath, stat } from 'node:fs/promises';
+import { isAbsolute, join } from 'node:path';
 import { ConfigError, type Config } from '../../config/config.ts';
 import { findFederationObstacle } from '../../config/federation.ts';
 import type { Role } from '../../config/settings.ts';
 import { outboundBlock } from '../../network/instance/outbound/gate.ts';
 import type { OpenedStores } from '../../node/launch.ts';
+import { logFolder } from '../../platform/disk/data-directory.ts';
 import { exists } from '../../platform/disk/exists.ts';
 import type { Logger } from '../../platform/logger.ts';
 import { copiedTablesName } from '../log-copy/copied-tables.ts';
@@ -49,6 +51,7 @@ export async function recallSettings(config: Config, stores: OpenedStores, purpo
     needed: findNeeded(config, purpose),
     isHeld: (await outboundBlock.read(log).catch(() => outboundBlock.empty)).value === 'recovered',
     isNewCopy: await exists(directory.inside(copiedTablesName)),
+    originals: await findOriginals(recorded, directory.path),
   };
   if (roles.includes('gateway') || jobsWithAudience.includes(job ?? '')) await refuseUnmarkedBackend(start, log);
   const traces = roles.includes('gateway') ? await findUpgradeTraces(start, stores, logger) : [];
@@ -69,6 +72,19 @@ export async function recallSettings(config: Config, stores: OpenedStores, purpo
 
 export async function locationOf({ logEngine, space }: Config, directory: OpenedStores['directory']): Promise<string> {
   return logEngine === 'lmdb' ? realpath(directory.path) : `${logEngine}:${space ?? 'starling'}`;
+}
+
+async function findOriginals(recorded: Start['recorded'], directory: string): Promise<Set<string>> {
+  // One directory can be mounted at two paths.
+  const identify = (path: string) =>
+    stat(join(path, logFolder)).then(
+      ({ dev, ino }) => `${dev} ${ino}`,
+      () => undefined,
+    );
+  const originals = new Set([...recorded.values()].map(({ location }) => location).filter(isAbsolute));
+  const own = await identify(directory);
+  for (const path of originals) if ([own, undefined].includes(await identify(path))) originals.delete(path);
+  return originals;
 }
 
 function findNeeded({ logEngine }: Config, { roles, job = '' }: Purpose): ProtectionName[] {

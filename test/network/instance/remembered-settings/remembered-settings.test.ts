@@ -112,6 +112,9 @@ test('the backup goes on, and neither a restored nor a copied site writes into i
   await cp(data, copied, { recursive: true });
   for (const copy of [restored, copied])
     await expect(settingsOf({ data: copy })).rejects.toThrow(`restored, moved or copied from ${data}, which used ${backupTo}`);
+  await expect(settingsOf({ data: copied, backupTo })).rejects.toThrow(`a copy of ${data}, which uses ${backupTo} too`);
+  await rename(data, join(copies, 'replaced'));
+  await run({ data: copied, backupTo }, backedUp);
   const lookUp = ({ node }: LocalNode) => requestFrom({}, `${node.url}/api/v1/accounts/lookup?acct=ada`);
   await run({ data: restored, backupTo: 'none' }, async (running) => {
     await expect.poll(async () => (await lookUp(running)).status).toBe(200);
@@ -162,7 +165,12 @@ test('a site changes its media store only to one with its uploads, unless they a
   for (const job of [undefined, 'erase']) await expect(run({ data, media: copy }, () => undefined, job)).rejects.toThrow(refusal);
   expect((await settingsOf({ data })).media).toEqual({ folder: first });
 
-  await cp(first, copy, { recursive: true });
+  const clone = join(stores, 'clone');
+  await cp(data, clone, { recursive: true });
+  await expect(run({ data: clone, media: first }, () => undefined, 'erase')).rejects.toThrow(`a copy of ${data}, which uses ${first} too`);
+
+  await rename(first, copy);
+  await expect(settingsOf({ data })).rejects.toThrow(`${first}/files is missing, but this site has uploads`);
   await settingsOf({ data, media: copy });
   await expect(settingsOf({ data, media: empty })).rejects.toThrow(`the previous store, ${copy},`);
   await run(
