@@ -55,7 +55,10 @@ export function parseArguments(spec: CommandSpec, argv: readonly string[]): Argu
     const option = token.rawName.startsWith('--') || name === 'help' ? known.get(name) : undefined;
     if (option === undefined) throw new UsageError(`unknown option ${token.rawName}${hint(name, [...known.keys()], '--')}`);
     if (option.placeholder === undefined) {
-      if (token.value !== undefined) throw new UsageError(`--${name} takes no value`);
+      if (token.value !== undefined) {
+        const advice = option.setting ? `: to turn it off, set ${settings[option.setting].environment} to false` : '';
+        throw new UsageError(`--${name} takes no value${advice}`);
+      }
       switches.add(name);
       if (option.setting) flags[option.setting] = 'true';
       continue;
