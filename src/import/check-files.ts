@@ -17,6 +17,8 @@ import { ImportFileError } from './text/import-file-error.ts';
 import type { FileUser } from './users.ts';
 import type { Ignored } from './columns/ignored.ts';
 import { ChosenValues, type ColumnValue } from './columns/chosen-values.ts';
+import { findContentOrigin } from './people/content-origin.ts';
+import type { PersonOrigin } from './people/origin.ts';
 import { privateMentionsOf } from './people/mentions.ts';
 import type { Handle } from '../platform/handle.ts';
 import { excludedReason } from './columns/marks.ts';
@@ -77,6 +79,8 @@ export interface CheckedFiles {
   readonly narrowed: number;
   /** The handles that the followers-only posts of a table mention. */
   readonly privatelyMentioned: ReadonlySet<Handle>;
+  /** Set if only the archives themselves say whose they are. */
+  readonly contentOrigin: PersonOrigin | undefined;
 }
 
 /** @throws {ImportFileError} */
@@ -170,6 +174,7 @@ export async function checkFiles(files: ImportFiles, context: CheckContext): Pro
     leftOut: leftOut.filter(({ count }) => count > 0),
     ignored: reading.ignored.list((column) => reasons.some((what) => what.endsWith(excludedReason('', column)))),
     privatelyMentioned: state.privatelyMentioned,
+    contentOrigin: files.author === undefined ? await findContentOrigin(archive, following, messages) : undefined,
     narrowed: archive?.posts.filter(({ isNarrowed }) => isNarrowed).length ?? 0,
   };
 }

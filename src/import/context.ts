@@ -12,6 +12,8 @@ export interface ImportContext extends Sender {
   readonly namespace: string;
   /** Whether only members can read this site. */
   readonly isClosedSite?: boolean;
+  /** Nobody has chosen yet whether the site is members-only. */
+  readonly areReadersUndecided?: boolean;
   /** The site's post length. Without it, the default applies. */
   readonly postLength?: number;
   readonly throttle?: Throttle;

@@ -22,11 +22,12 @@ import { type Phase, type PhaseResult, runPhase } from './sending/run-phase.ts';
 import { commandRequest } from './sending/send-commands.ts';
 import { createUserIds, handleOf } from './users.ts';
 import type { Ignored } from './columns/ignored.ts';
+import { ImportFailed } from './import-failed.ts';
 import { createAccounts } from './people/accounts.ts';
 import { digestOfTables } from './people/file-origins.ts';
 import { withoutNamesakes } from './people/mentions.ts';
 import { planUsers } from './people/plan-users.ts';
-import { recordAddresses, registration } from './people/register.ts';
+import { recordOrigins, registration } from './people/register.ts';
 import { narrowEarlierPosts } from './narrow-posts.ts';
 import { withRedatedIds } from './redated-posts.ts';
 import type { CheckContext } from './user-index.ts';
@@ -93,6 +94,13 @@ export async function importNetwork(request: ImportRequest, context: ImportConte
       reportChecked();
     },
   });
+  // Those posts would become followers-only, which a later choice cannot undo.
+  if (files.narrowed > 0 && context.areReadersUndecided && !request.followersOnly)
+    throw new ImportFailed(
+      'REFUSED',
+      'nothing was imported, because the archive has posts for all members of a members-only site, and nobody has chosen who can read ' +
+        'this one. To keep their audience, run "starling members-only on". With "starling members-only off", they become followers-only',
+    );
   return { ...(await importCheckedFiles(files, request, context)), elapsedMs: clock.monotonicMs() - startedAt };
 }
 
@@ -141,7 +149,7 @@ export async function importCheckedFiles(
   });
   // Somebody may have signed up with one of the names in the meantime.
   if (registered.repeated > users.filter((user) => existing.has(user)).length) await planUsers(files, localAccounts);
-  await recordAddresses(plan, localAccounts, context);
+  await recordOrigins(plan, localAccounts, context);
   const inactiveCount = inactiveUsers.list().length;
   let followed = emptyResult;
   if (follows !== undefined)

@@ -39,7 +39,7 @@ export async function narrowEarlierPosts(
     })) {
       const visibility = isPublicOrUnlisted(stated.get(postId)) ? 'unlisted' : 'followers';
       if (visibility === 'followers' || !unlisted)
-        await importer.send('narrower audience', authorId, `${postId} ${visibility}`, {
+        await importer.send('audience restriction', authorId, `${postId} ${visibility}`, {
           type: 'NarrowPost',
           postId,
           visibility,

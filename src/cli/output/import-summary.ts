@@ -25,6 +25,8 @@ export function* summaryLines(summary: ImportSummary, args: ImportFlags): Genera
   if (absent.length > 0) yield `Skipped these inactive accounts and everything that involves them: ${formatInactive(absent)}.`;
   if (summary.narrowed) yield `${describeNarrowed(summary.narrowed)} They are followers-only here, because this site is public.`;
   yield* itemized('Skipped', leftOut, examples);
+  if (knownUsers > 0 && leftOut.some(({ what }) => what.endsWith(' excludes')))
+    yield 'Skipping a row does not remove a post that an earlier import created. To delete one, run "starling post delete ID".';
   yield* ignoredLines('Ignored', summary);
   yield* itemized('Warning', warnings, examples);
   if (warnings.length > 0) yield 'These posts are still visible. To delete one, run "starling post delete ID".';
@@ -35,7 +37,7 @@ export function* summaryLines(summary: ImportSummary, args: ImportFlags): Genera
   if (summary.stayPrivate)
     yield `An earlier import made ${counted(summary.stayPrivate, 'post')} followers-only, which another import cannot change.`;
   if (summary.presumedPrivate ?? summary.stayPrivate)
-    yield 'To publish them after all, go back to before that import with "starling recover … --undo-restrictions by:import", which loses all later posts, and import them with --public.';
+    yield 'To publish them after all, go back to before that import with "starling recover … --undo-restrictions by:import", which loses all later posts, and import them again, with --public if they are tweets.';
   if (users > knownUsers && args.password === undefined)
     yield 'The new users cannot log in yet. To set a password, run "starling user password HANDLE".';
 }
@@ -55,7 +57,7 @@ export function* previewLines(preview: Preview, args: ImportFlags): Generator<st
     yield `A dry run assumes the default post length of ${limits.postGraphemesMax} characters for posts that are dated today. The import uses your site's.`;
   yield* ignoredLines('Would ignore', preview);
   if (preview.presumedPrivate) yield `${describePresumed(preview.presumedPrivate)} Without --public, such tweets become followers-only.`;
-  yield 'Nothing was written. A dry run does not read images, and does not check which users and posts already exist. The import asks before it uses an existing account.';
+  yield "Nothing was written. A dry run does not read images, and does not check which users and posts already exist. The import stops if an existing account may be someone else's.";
 }
 
 function formatTotals({ users, follows, posts }: Preview): string {

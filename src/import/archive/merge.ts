@@ -80,7 +80,7 @@ export async function mergeArchives(
     isHistory,
     posts: posts.toSorted((one, other) => one.time! - other.time! || compareIds(one.id, other.id)),
     omitted,
-    accounts: archives.map(({ account, owner, folder, network, server, accountId, username }) => ({
+    accounts: archives.map(({ account, owner, folder, network, server, siteId, accountId, username }) => ({
       ...account,
       ...(followersOnly && { locked: true }),
       profile:
@@ -95,6 +95,7 @@ export async function mergeArchives(
       folder,
       network,
       server,
+      siteId,
       accountId,
       formerName: username?.toLowerCase(),
     })),

@@ -15,7 +15,7 @@ import { type PersonOrigin, tableOrigin } from './origin.ts';
 // the operator names it. An account from a table matches a table of other people too, but only until somebody uses it.
 //
 // The origin is in the id of the command that created the account. An erasure removes that id once the name or the password has changed, so
-// an archive's address gets an event too.
+// an archive's origins get events too.
 
 /** `named`: only the operator's word connects the account with the person. `namesake`: nothing does. */
 export type Match = 'absent' | 'same' | 'named' | 'namesake' | 'deleted';
@@ -23,8 +23,8 @@ export type Match = 'absent' | 'same' | 'named' | 'namesake' | 'deleted';
 export interface Accounts {
   /** The id of the command that creates an account with this origin. */
   commandIdOf(handle: Handle, origin: PersonOrigin): CommandId;
-  /** The command that records an address, unless the account has it. */
-  findRecording(handle: Handle, address: PersonOrigin): Promise<CommandRequest | undefined>;
+  /** The command that records an origin, unless the account has it. */
+  findRecording(handle: Handle, origin: PersonOrigin): Promise<CommandRequest | undefined>;
   match(handle: Handle, origins: readonly PersonOrigin[]): Promise<Match>;
   /** The account of the person with this address, if the operator has named it. It may have another handle than they had. */
   findNamed(origin: PersonOrigin): Promise<Handle | undefined>;
@@ -68,9 +68,9 @@ export function createAccounts(context: ImportContext, { author, sameUsers = [] 
   return {
     commandIdOf,
     match,
-    async findRecording(handle, address) {
-      for await (const commits of read(handle)) if (commits.some(({ events }) => isRecordOf(events[0], address))) return undefined;
-      const digest = digestOf(address);
+    async findRecording(handle, origin) {
+      for await (const commits of read(handle)) if (commits.some(({ events }) => isRecordOf(events[0], origin))) return undefined;
+      const digest = digestOf(origin);
       return commandRequest(idOf('origin', digest), { type: 'RecordOrigin', digest });
     },
     async findNamed(origin) {

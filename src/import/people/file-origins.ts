@@ -4,17 +4,27 @@ import type { CheckedFiles } from '../check-files.ts';
 import { type FileUser, handleOf } from '../users.ts';
 import { addressOf, type PersonOrigin, tableOrigin } from './origin.ts';
 
-/** Returns the origins that the files give a user. An account that the import creates gets all of them. */
-export function createOrigins({ posts, following, messages, userIndex }: CheckedFiles): (user: FileUser) => readonly PersonOrigin[] {
-  const addresses = new Map<Handle, PersonOrigin>(messages.map(({ from, formerName, server }) => [from, addressOf(formerName, server)]));
-  if (following) addresses.set(handleOf(following.owner), addressOf(handleOf(following.owner), following.server));
-  for (const { owner, formerName, accountId, server } of posts?.format === 'archive' ? posts.accounts : [])
-    addresses.set(handleOf(owner), addressOf(accountId ?? formerName ?? handleOf(owner), formerName && server));
+export interface FileOrigins {
+  /** The origins that the files give a user. An account that the import creates gets all of them. */
+  readonly originsOf: (user: FileUser) => readonly PersonOrigin[];
+  /** Those that let the import act as an existing account. */
+  readonly provenOriginsOf: (user: FileUser) => readonly PersonOrigin[];
+}
+
+export function createOrigins({ posts, following, messages, userIndex, contentOrigin }: CheckedFiles): FileOrigins {
+  const addresses = new Map<Handle, PersonOrigin>(messages.map(({ from, formerName, site }) => [from, addressOf(formerName, site)]));
+  if (following) addresses.set(handleOf(following.owner), addressOf(handleOf(following.owner), following.site));
+  for (const { owner, formerName, accountId, server, siteId } of posts?.format === 'archive' ? posts.accounts : [])
+    addresses.set(handleOf(owner), addressOf(accountId ?? formerName ?? handleOf(owner), formerName && (siteId ?? server)));
   const onlyInTable = [tableOrigin];
-  return (user) => {
+  const originsWith = (select: (address: PersonOrigin) => PersonOrigin[]) => (user: FileUser) => {
     const address = addresses.get(handleOf(user));
     if (address === undefined) return onlyInTable;
-    return userIndex.has(user) ? [tableOrigin, address] : [address];
+    return userIndex.has(user) ? [tableOrigin, ...select(address)] : select(address);
+  };
+  return {
+    originsOf: originsWith((address) => (contentOrigin ? [contentOrigin, address] : [address])),
+    provenOriginsOf: originsWith((address) => [contentOrigin ?? address]),
   };
 }
 

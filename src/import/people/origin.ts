@@ -1,4 +1,4 @@
-/** The identity of an imported person: their address on the archive's server, or `tableOrigin`. */
+/** The identity of an imported person: their address on the archive's server, the content of their archive, or `tableOrigin`. */
 export type PersonOrigin = string;
 
 /** A table knows people only by name. See `createAccounts` for when two tables mean the same person. */

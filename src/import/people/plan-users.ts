@@ -25,9 +25,9 @@ export interface UsersPlan {
 export async function planUsers(files: CheckedFiles, accounts: Accounts): Promise<UsersPlan> {
   const { userIndex, newcomers, messages } = files;
   const users = newcomers.length === 0 ? userIndex.users : [...userIndex.users, ...newcomers];
-  const originsOf = createOrigins(files);
+  const { originsOf, provenOriginsOf } = createOrigins(files);
   const senders = [...new Set(messages.map(({ from }) => from))];
-  const existing = await accounts.matchAll([...users, ...senders], originsOf);
+  const existing = await accounts.matchAll([...users, ...senders], provenOriginsOf);
   const namesakes = [...existing].flatMap(([user, match]) => (match === 'namesake' ? handleOf(user) : []));
   if (namesakes.length > 0) throw namesakesFound(namesakes);
 

@@ -14,15 +14,15 @@ export function registration(user: FileUser, { originsOf }: UsersPlan, accounts:
 }
 
 /** Lets later imports find the people whom archives come from. Naming an account for one table says nothing about other tables. */
-export async function recordAddresses(
-  { users, originsOf, existing }: UsersPlan,
-  accounts: Accounts,
-  context: ImportContext,
-): Promise<void> {
-  const hasAddress = (user: FileUser) => originsOf(user).at(-1) !== tableOrigin;
-  for (const user of new Set([...users.filter(hasAddress), ...[...existing.keys()].filter(hasAddress)])) {
+export async function recordOrigins({ users, originsOf, existing }: UsersPlan, accounts: Accounts, context: ImportContext): Promise<void> {
+  const hasArchive = (user: FileUser) => originsOf(user).at(-1) !== tableOrigin;
+  for (const user of new Set([...users.filter(hasArchive), ...[...existing.keys()].filter(hasArchive)])) {
     const handle = handleOf(user);
-    const request = await accounts.findRecording(handle, originsOf(user).at(-1)!);
-    if (request) await sendCommands(context, userIdOf(handle, context.namespace), [request]);
+    const origins = originsOf(user).filter((origin) => origin !== tableOrigin);
+    // The operator's word also holds when the command is repeated, so only the address is needed.
+    for (const origin of existing.get(user) === 'named' ? origins.slice(-1) : origins) {
+      const request = await accounts.findRecording(handle, origin);
+      if (request) await sendCommands(context, userIdOf(handle, context.namespace), [request]);
+    }
   }
 }

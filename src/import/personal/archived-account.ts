@@ -43,6 +43,8 @@ export interface Origin {
   readonly server: string | undefined;
   /** The owner's id on a server where a username can pass to someone else. */
   readonly accountId?: string | undefined;
+  /** From `readSiteId`. It takes the place of `server` in the owner's identity. */
+  readonly siteId?: string | undefined;
 }
 
 export interface ArchivedAccount extends AccountData, Origin {

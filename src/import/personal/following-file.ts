@@ -11,6 +11,7 @@ import { ImportFileError } from '../text/import-file-error.ts';
 import type { InputFile } from '../text/input-file.ts';
 import { type FileUser, parseUser } from '../users.ts';
 import { findListKind, readAddresses, type FollowOptionsByHandle } from './addresses-file.ts';
+import { readSiteId } from '../people/site-id.ts';
 
 export interface FollowingFile {
   readonly file: InputFile;
@@ -20,8 +21,8 @@ export interface FollowingFile {
 /** The accounts that one person follows. */
 export interface Following {
   readonly owner: FileUser;
-  /** The server that the list comes from. */
-  readonly server: string | undefined;
+  /** The id or else the host of the site that the list comes from. */
+  readonly site: string | undefined;
   readonly handles: readonly Handle[];
   readonly followOptions: FollowOptionsByHandle;
   readonly leftOut: readonly Skipped[];
@@ -61,5 +62,5 @@ export async function readFollowing(
   const owner = overrides.owner ?? parseUser(asString(preferredUsername), 'handles');
   if (owner === undefined) throw new ImportFileError(file, undefined, 'does not say who follows these accounts: add --author HANDLE');
   const server = overrides.server ?? parseUrl(asString(id) ?? '')?.host;
-  return { owner, server, ...(await readAddresses(file, 'followed accounts', server, reading)) };
+  return { owner, site: (await readSiteId(folder)) ?? server, ...(await readAddresses(file, 'followed accounts', server, reading)) };
 }

@@ -35,8 +35,8 @@ export async function importMessages(
   const uploader = messages.some(({ images }) => images.length > 0) ? await context.openUploader?.() : undefined;
   const reportProgress = (done: number) => context.report({ phase: 'messages', done, total: messages.length, unit: 'commands' });
   const recipients = new Map<PersonOrigin, Recipient>();
-  async function findRecipient(formerName: Handle, server: string | undefined): Promise<Recipient> {
-    const origin = addressOf(formerName, server);
+  async function findRecipient(formerName: Handle, site: string | undefined): Promise<Recipient> {
+    const origin = addressOf(formerName, site);
     if (!recipients.has(origin)) {
       const handle = (await accounts.findNamed(origin)) ?? formerName;
       recipients.set(origin, { handle, match: await accounts.match(handle, [origin]) });
@@ -50,7 +50,7 @@ export async function importMessages(
     const existing = await database.query({ text: `select from ${live}.sent_messages where id = $1`, values: [messageId] });
     if (existing.length > 0) continue;
     const from = userIdOf(message.from, context.namespace);
-    const found = await Promise.all(message.to.map((handle) => findRecipient(handle, message.server)));
+    const found = await Promise.all(message.to.map((handle) => findRecipient(handle, message.site)));
     const to = found.map(({ handle }) => userIdOf(handle, context.namespace));
     const skipReason = await findSkipReason(database, from, to);
     if (skipReason !== undefined) {

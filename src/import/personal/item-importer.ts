@@ -11,7 +11,7 @@ export type PersonalKind =
   | 'list member'
   | 'followed hashtag'
   | 'edit'
-  | 'narrower audience'
+  | 'audience restriction'
   | 'message'
   | 'follow'
   | 'follow option'

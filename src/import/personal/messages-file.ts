@@ -19,6 +19,7 @@ import { type FileUser, handleOf } from '../users.ts';
 import { normalizeAddress } from '../../text/addresses.ts';
 import { parseUrl } from '../../text/parse-url.ts';
 import { asString } from '../archive/archived-post.ts';
+import { readSiteId } from '../people/site-id.ts';
 
 // An export contains both sides of a conversation, but its owner can edit it, so only the owner's own messages are trusted. Conversations
 // are displayed in log order, so the exports of several users are merged by time.
@@ -29,9 +30,10 @@ export interface ArchivedMessage {
   readonly folder: Folder;
   readonly time: number;
   readonly from: Handle;
-  /** The sender's handle on `server`, where the recipients' handles come from too. */
+  /** The sender's handle on `site`, where the recipients' handles come from too. */
   readonly formerName: Handle;
-  readonly server: string | undefined;
+  /** Its id, or else its host. */
+  readonly site: string | undefined;
   readonly to: readonly Handle[];
   readonly text: string;
   readonly details: MessageDetails;
@@ -41,6 +43,8 @@ export interface ArchivedMessage {
 export interface ArchivedMessages {
   /** Oldest first. */
   readonly sent: readonly ArchivedMessage[];
+  /** They come from a folder of exports, in which the operator has named each after its owner. */
+  readonly areNamed: boolean;
   readonly leftOut: readonly Skipped[];
 }
 
@@ -73,8 +77,10 @@ export async function readMessages(
     );
   const sent: ArchivedMessage[] = [];
   const [own, received] = [new Set<string>(), new Set<string>()];
-  for (const { folder, file, owner, host } of await findExports(path, writer, context.signal)) {
+  const { found, areNamed } = await findExports(path, writer, context.signal);
+  for (const { folder, file, owner, host } of found) {
     const from = writer === undefined ? owner : handleOf(writer);
+    const site = (await readSiteId(folder)) ?? server ?? host;
     const fingerprintOf = createFingerprinter();
     for await (const { records, lineOf } of readRecords(file, '$')) {
       context.signal.throwIfAborted();
@@ -86,8 +92,7 @@ export async function readMessages(
         const fingerprint = fingerprintOf(JSON.stringify([record['conversation'], message.from, message.time, message.text]));
         const id = importedPostId(`message of ${from}`, fingerprint, message.time) as string as MessageId;
         (message.from === owner ? own : received).add(context.retain(file, fingerprint.toString('base64')));
-        if (message.from === owner)
-          sent.push({ ...context.retain(file, message), id, folder, from, formerName: owner, server: server ?? host });
+        if (message.from === owner) sent.push({ ...context.retain(file, message), id, folder, from, formerName: owner, site });
       }
     }
   }
@@ -95,6 +100,7 @@ export async function readMessages(
   return {
     // An export lists the newest message first.
     sent: sent.toReversed().toSorted((one, other) => one.time - other.time),
+    areNamed,
     leftOut: [{ what: 'messages that others wrote, which only their own exports can bring', count: missing.length }],
   };
 }
@@ -105,7 +111,8 @@ async function findExports(path: string, writer: FileUser | undefined, signal: A
   const exports = archives.filter(({ folder }) => folder.file(fileName) ?? folder.file('actor.json'));
   if (exports.length === 0)
     throw new ImportFileError(path, undefined, `is neither a Starling export, with ${fileName} and actor.json, nor a folder of them`);
-  if (exports[0]!.entry !== undefined && writer !== undefined)
+  const areNamed = exports[0]!.entry !== undefined;
+  if (areNamed && writer !== undefined)
     throw new ImportFileError(path, undefined, 'is a folder of exports, each with its own owner: omit --author');
   const found: { folder: Folder; file: InputFile; owner: Handle; host: string | undefined }[] = [];
   for (const each of exports) {
@@ -119,7 +126,7 @@ async function findExports(path: string, writer: FileUser | undefined, signal: A
     checkOwner(each, owner);
     found.push({ folder, file, owner, host: parseUrl(asString(actor['id']) ?? '')?.host });
   }
-  return found;
+  return { found, areNamed };
 }
 
 /** Returns the parsed message, or an error message as a string. */
@@ -131,7 +138,7 @@ function parseMessage({
   sensitive,
   from: sender,
   to: others,
-}: JsonRecord): Omit<ArchivedMessage, 'id' | 'folder' | 'formerName' | 'server'> | string {
+}: JsonRecord): Omit<ArchivedMessage, 'id' | 'folder' | 'formerName' | 'site'> | string {
   const time = typeof at === 'string' && /^\d{4}-.+(?:Z|[+-]\d\d:\d\d)$/.test(at) ? Date.parse(at) : NaN;
   if (!(time >= 0)) return '"at" must be a timestamp, such as "2026-01-31T12:00:00Z"';
   const from = participantIn(sender);

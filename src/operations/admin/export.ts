@@ -19,8 +19,9 @@ export const exportOperation = defineOperation(
     const { database } = requireReadSide(node);
     const store = node.media && storeAt(node.media, node.clock, context);
     const numericIds = await readNumericIds(node.log);
-    const ports = { database, logId: node.log.id, numericIds, about: createAbout(node), features, store, publicUrl };
-    const archive = await exportAccount({ ...ports, isClosedSite: await readIsClosedSite(node) }, userIdOf(handle, node.log.namespace));
+    const { id: logId, namespace } = node.log;
+    const ports = { database, logId, namespace, numericIds, about: createAbout(node), features, store, publicUrl };
+    const archive = await exportAccount({ ...ports, isClosedSite: await readIsClosedSite(node) }, userIdOf(handle, namespace));
     if (archive === undefined)
       throw new OperationFailed('USER_NOT_FOUND', `there is no user "${handle}": run "starling user list" to see all users`);
     const opened = await open(file, 'wx', 0o600).catch((cause: NodeJS.ErrnoException) => {

@@ -27,7 +27,7 @@ import { applyOnce } from '../../import/sending/apply-once.ts';
 import { throttledCommands } from '../../import/sending/throttled-commands.ts';
 import { withReport } from './report-file.ts';
 import { parseUrl } from '../../text/parse-url.ts';
-import { readIsClosedSite } from '../../network/instance/members-only/setting.ts';
+import { areReadersUndecided, readIsClosedSite } from '../../network/instance/members-only/setting.ts';
 import { postLength } from '../../network/content/post-length/setting.ts';
 import type { ControlRequest } from '../control/protocol.ts';
 
@@ -108,6 +108,7 @@ export const importOperation = defineOperation('import', parameters, async (node
       readPostTimes: (user: UserId) => readPostTimes(node.log, user),
       readModels,
       isClosedSite: await readIsClosedSite(node),
+      areReadersUndecided: await areReadersUndecided(node.log),
       postLength: (await postLength.read(node.log)).value,
     };
     const summary = await withReport(report, (writeReport) =>

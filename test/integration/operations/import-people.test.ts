@@ -1,5 +1,7 @@
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { writeMembersOnly } from '../../../src/network/instance/members-only/setting.ts';
+import { systemStreamsOf } from '../../../src/operations/runtime/system-streams.ts';
 import {
   outbox,
   postsOn,
@@ -74,7 +76,31 @@ describe('an existing account with the same username', () => {
     await signUp(system.urls[0], 'emil');
     await importExport(exportOf('emil', 'old.example'), { author: 'emil' });
     expect((await importExport(exportOf('fay', 'old.example', 'emil'))).added).toMatchObject({ message: 1 });
-    expect(await importExport(exportOf('emil', 'old.example'))).toMatchObject({ repeated: 1 });
+  });
+
+  test('is not opened by other files that claim its address, unless the operator names it or the file', async () => {
+    const real = exportOf('joy', 'old.example');
+    await importExport(real);
+    const before = await commitCount();
+    const forged = { ...real, 'outbox.json': outbox('joy', { content: 'I resign', published: '2025-01-01T00:00:00Z' }) };
+    await expect(importExport(forged)).rejects.toThrow('add --same-users joy.');
+    await expect(importExport(exportOf('joy', 'old.example', 'cleo'), { posts: undefined })).rejects.toThrow('add --same-users joy.');
+    expect(await importExport(real)).toMatchObject({ repeated: 1 });
+    expect(await commitCount()).toBe(before);
+
+    const inFolder = (name: string, files: Files) => Object.entries(files).map(([file, content]) => [`${name}/${file}`, content]);
+    const both = Object.fromEntries([...inFolder('joy', forged), ...inFolder('kai', exportOf('kai', 'old.example'))]);
+    expect(await importExport(both)).toMatchObject({ posts: 2, repeated: 0 });
+  });
+
+  test('is told apart by the id of its site, because sites without a public URL all have the same host', async () => {
+    const from = (siteId: string, host: string, handle: string, ...to: string[]) => ({
+      ...exportOf(handle, host, ...to),
+      'private.json': JSON.stringify({ siteId }),
+    });
+    await importExport(from('one', 'localhost:8080', 'lou'));
+    expect((await importExport(from('two', 'localhost:8080', 'mia', 'lou'))).added?.message).toBeUndefined();
+    expect((await importExport(from('one', 'one.example', 'noa', 'lou'))).added).toEqual({ message: 1 });
   });
 
   test('keeps its origin through a new name and an erasure', async () => {
@@ -139,6 +165,17 @@ describe('an existing account with the same username', () => {
     expect(await postsOn(ben, 'jon')).toEqual([]);
     expect(JSON.stringify(await readAll(system.node.log))).toContain('"mentions":["kim"]');
   });
+});
+
+test("a members-only site's export waits until a new site has chosen who can read", async () => {
+  const fresh = await startWholeSystem({ firstStart: true });
+  onTestFinished(() => fresh.stop());
+  const note = { content: 'For members', to: ['https://social.example/users/ada/followers'], membersOnly: { to: ['as:Public'] } };
+  const posts = await writeFolder({ ...exportOf('ada', 'old.example'), 'outbox.json': outbox('ada', note) });
+  await expect(runImport(fresh, { posts })).rejects.toThrow('run "starling members-only on"');
+  await writeMembersOnly(systemStreamsOf(fresh.node), true);
+  const { posts: count, narrowed } = await runImport(fresh, { posts });
+  expect([count, narrowed]).toEqual([1, undefined]);
 });
 
 describe('tweets', () => {

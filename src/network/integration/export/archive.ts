@@ -1,3 +1,4 @@
+import { hash } from 'node:crypto';
 import type { Readable } from 'node:stream';
 import { translatorOf } from '../../../i18n/catalogue.ts';
 import type { ExportedFile, Exporter, ExportSource } from '../../model/export/exporter.ts';
@@ -16,7 +17,8 @@ async function* generateFiles(source: ExportSource, exporters: readonly Exporter
   // Images come first, because the other files link only to those that were found.
   yield* imageFiles(source, exporters);
   const titles = new Map<string, string>();
-  const privateData = {};
+  // A site's URL does not identify it: it can change, and every site without one calls itself localhost.
+  const privateData = { siteId: hash('sha256', `export ${source.namespace}`, 'base64url').slice(0, 22) };
   for (const exporter of exporters) {
     for await (const file of exporter.files?.(source) ?? []) {
       if (file.title !== undefined) titles.set(file.name, file.title);

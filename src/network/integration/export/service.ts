@@ -20,7 +20,9 @@ export interface Archive {
 }
 
 interface ExportPorts
-  extends Pick<ExportSource, 'database' | 'logId' | 'numericIds' | 'store' | 'publicUrl' | 'isClosedSite'>, Pick<NetworkServices, 'about'> {
+  extends
+    Pick<ExportSource, 'database' | 'logId' | 'namespace' | 'numericIds' | 'store' | 'publicUrl' | 'isClosedSite'>,
+    Pick<NetworkServices, 'about'> {
   readonly features: readonly FeatureParts[];
 }
 
@@ -58,8 +60,17 @@ export function createOwnExport(
     if ((await running.take(viewerId)) !== 'taken') throw apiError('RATE_LIMITED', serverMessage('error.exportInProgress'));
     void ended.then(() => running.free(viewerId));
     await waitForLogTail(services);
-    const { database, logId, numericIds, about, images } = services;
-    const ports = { database, logId, numericIds, about, features, store: images.storage?.store, publicUrl: context.clientInfo.publicUrl };
+    const { database, logId, namespace, numericIds, about, images } = services;
+    const ports = {
+      database,
+      logId,
+      namespace,
+      numericIds,
+      about,
+      features,
+      store: images.storage?.store,
+      publicUrl: context.clientInfo.publicUrl,
+    };
     const archive = await exportAccount({ ...ports, isClosedSite: isClosedSite(services) }, viewerId, language);
     if (archive === undefined) throw apiError('UNAUTHENTICATED');
     return archive;

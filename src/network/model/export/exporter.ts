@@ -29,6 +29,7 @@ export interface ExportSource {
   readonly user: UserRow;
   readonly database: Database;
   readonly logId: LogId;
+  readonly namespace: string;
   readonly numericIds: NumericIds;
   readonly store: MediaStore | undefined;
   readonly publicUrl: string;
