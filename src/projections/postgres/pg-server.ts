@@ -13,8 +13,8 @@ export interface ServerChoice {
   /** The connection settings to try for each host, in order of preference. */
   readonly hosts: readonly (readonly pg.ClientConfig[])[];
   readonly applicationName: string | undefined;
-  /** Without `sslmode`, only a private network may carry an unencrypted connection. */
-  readonly requiresTlsIfPublic?: boolean;
+  /** Whether a host without TLS may get an unencrypted connection. Set only without `sslmode`, which otherwise decides. */
+  readonly allowsPlainText?: (host: string | undefined) => Promise<boolean>;
 }
 
 const common: pg.ClientConfig = {
@@ -41,7 +41,7 @@ export async function readTarget(target: DatabaseTarget): Promise<ServerChoice> 
       return { ...common, ...omitUndefined({ host, port, user, password, database, options }), ssl, sslnegotiation };
     }),
   );
-  return { hosts, applicationName, requiresTlsIfPublic: address.tls.mode === undefined };
+  return { hosts, applicationName, ...(address.tls.mode === undefined && { allowsPlainText: isPrivateHost }) };
 }
 
 /**
@@ -50,7 +50,7 @@ export async function readTarget(target: DatabaseTarget): Promise<ServerChoice> 
  * @throws {Error} with a suggested fix if the server is too old, does not use UTF-8, or is behind a pooler that is not in session mode.
  */
 export async function chooseServer(
-  { hosts, requiresTlsIfPublic }: ServerChoice,
+  { hosts, allowsPlainText }: ServerChoice,
   options: { readonly applicationName: string; readonly readOnly: boolean },
 ): Promise<pg.ClientConfig> {
   const failures: unknown[] = [];
@@ -64,7 +64,7 @@ export async function chooseServer(
       } catch (cause) {
         errors.push(cause);
         if (!isTlsMismatch(cause)) break;
-        if (requiresTlsIfPublic && candidate.ssl && !(await isPrivateHost(candidate.host))) break;
+        if (candidate.ssl && (await allowsPlainText?.(candidate.host)) === false) break;
       }
     }
     failures.push(mostInformative(errors));
