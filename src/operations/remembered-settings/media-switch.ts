@@ -72,10 +72,11 @@ async function refuseMissingFolder(start: Start, stores: OpenedStores, logger: L
 }
 
 /** A repair creates no folder, which would hide an unmounted disk. No start creates a new store either, until the repair has filled it. */
-export async function createNewStore(start: Start, stores: OpenedStores): Promise<void> {
+export async function createNewStore(start: Start, stores: OpenedStores, logger: Logger): Promise<void> {
   const { config } = start;
-  if (config.media && (await findPreviousStore(start, stores)) !== protections.media.describe(config))
-    await openStorage(config.media, systemClock);
+  if (config.media === undefined) return;
+  const isNew = (await findPreviousStore(start, stores)) !== protections.media.describe(config);
+  await (isNew ? openStorage(config.media, systemClock) : refuseMissingFolder(start, stores, logger));
 }
 
 /** Returns undefined for a site of an earlier release, which has not recorded its store. */

@@ -22,8 +22,6 @@ export interface Start {
   readonly isNewCopy: boolean;
   /** True for a recovered copy, which writes no backup until `outbound allow` declares that it replaces its original. */
   readonly isHeld: boolean;
-  /** The other data directories in `recorded` that still hold a site. */
-  readonly originals?: ReadonlySet<string>;
 }
 
 export interface Plan {
@@ -44,7 +42,6 @@ export function planStart(start: Start): Plan {
     const record = (value: string) => events.push({ type: 'SettingRemembered', name, value, logId, location });
     if (config.stated.includes(name)) {
       const value = protection.describe(config);
-      if (found && needed.includes(name) && isSharedWithOriginal(name, found, value, start)) problems.push(describeSharing(name, found));
       if (value !== undefined && value !== own?.value && mayRecord(protection, own, value, start)) record(value);
     } else if (found === undefined || (protection.scope === 'copy' && found.value === none)) {
       continue;
@@ -73,12 +70,6 @@ const mayRecord = ({ isSetByCommands }: Protection, own: RememberedSetting | und
 const isRelocated = (found: RememberedSetting, { logId, location, isNewCopy }: Start): boolean =>
   found.logId === logId && isAbsolute(found.location) && isAbsolute(location) && !isNewCopy;
 
-/** A test on such a copy would erase the original's media, or take over its database or its backup. */
-function isSharedWithOriginal(name: ProtectionName, found: RememberedSetting, value: string | undefined, start: Start): boolean {
-  const isShared = name !== 'siteKey' && value === found.value && value !== none;
-  return isShared && isRelocated(found, start) && start.originals?.has(found.location) === true;
-}
-
 const alternatives: Partial<Record<ProtectionName, string>> = {
   database: 'use the embedded database, which lacks the sessions and other state tables',
   media: 'use the default store, which lacks the existing media',
@@ -94,9 +85,4 @@ function describeOmission(name: ProtectionName, { value }: RememberedSetting): s
 function describeCopy(name: ProtectionName, { value, location }: RememberedSetting): string {
   const variable = settings[name].environment;
   return `${variable} is not set, but this site was restored, moved or copied from ${location}, which used ${value}. If it replaces that system, set it again. To ${alternatives[name]}, set ${variable} to ${none}`;
-}
-
-function describeSharing(name: ProtectionName, { value, location }: RememberedSetting): string {
-  const variable = settings[name].environment;
-  return `${variable}: this site is a copy of ${location}, which uses ${value} too. If it replaces that directory, rename or delete that first. For a test, set ${variable} to a copy, or to ${none}`;
 }

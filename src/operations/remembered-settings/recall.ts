@@ -1,11 +1,9 @@
-import { realpath, stat } from 'node:fs/promises';
-import { isAbsolute, join } from 'node:path';
+import { realpath } from 'node:fs/promises';
 import { ConfigError, type Config } from '../../config/config.ts';
 import { findFederationObstacle } from '../../config/federation.ts';
 import type { Role } from '../../config/settings.ts';
 import { outboundBlock } from '../../network/instance/outbound/gate.ts';
 import type { OpenedStores } from '../../node/launch.ts';
-import { logFolder } from '../../platform/disk/data-directory.ts';
 import { exists } from '../../platform/disk/exists.ts';
 import type { Logger } from '../../platform/logger.ts';
 import { copiedTablesName } from '../log-copy/copied-tables.ts';
@@ -14,6 +12,7 @@ import { createNewStore, refuseStoreWithoutUploads } from './media-switch.ts';
 import { planStart, type Plan, type Start } from './plan.ts';
 import type { ProtectionName } from './protections.ts';
 import { readRecord } from './read-record.ts';
+import { refuseSharedStores } from './shared-stores.ts';
 import { refuseUnmarkedBackend } from './unmarked-backend.ts';
 import { findUpgradeTraces } from './upgrade-traces.ts';
 
@@ -51,8 +50,8 @@ export async function recallSettings(config: Config, stores: OpenedStores, purpo
     needed: findNeeded(config, purpose),
     isHeld: (await outboundBlock.read(log).catch(() => outboundBlock.empty)).value === 'recovered',
     isNewCopy: await exists(directory.inside(copiedTablesName)),
-    originals: await findOriginals(recorded, directory.path),
   };
+  await refuseSharedStores(start, log);
   if (roles.includes('gateway') || jobsWithAudience.includes(job ?? '')) await refuseUnmarkedBackend(start, log);
   const traces = roles.includes('gateway') ? await findUpgradeTraces(start, stores, logger) : [];
   const plan = planStart({ ...start, recorded: new Map([...traces.map((trace) => [trace.name, trace] as const), ...recorded]) });
@@ -62,7 +61,7 @@ export async function recallSettings(config: Config, stores: OpenedStores, purpo
       `--federation: ${obstacle}, and this site has run with it: to make it public, set STARLING_BACKEND_ONLY to false`,
     );
   if (job !== 'mark-restored') await refuseEmptyDatabase(start, stores, logger);
-  if (job === 'repair-media') await createNewStore({ ...start, config: plan.config }, stores);
+  if (job === 'repair-media') await createNewStore({ ...start, config: plan.config }, stores, logger);
   const checksStore = start.needed.includes('media') && !jobsWithAnyStore.includes(job ?? '');
   const store = checksStore ? await refuseStoreWithoutUploads({ ...start, config: plan.config }, stores, logger) : [];
   // With that command, the operator accepts another database.
@@ -72,19 +71,6 @@ export async function recallSettings(config: Config, stores: OpenedStores, purpo
 
 export async function locationOf({ logEngine, space }: Config, directory: OpenedStores['directory']): Promise<string> {
   return logEngine === 'lmdb' ? realpath(directory.path) : `${logEngine}:${space ?? 'starling'}`;
-}
-
-async function findOriginals(recorded: Start['recorded'], directory: string): Promise<Set<string>> {
-  // One directory can be mounted at two paths.
-  const identify = (path: string) =>
-    stat(join(path, logFolder)).then(
-      ({ dev, ino }) => `${dev} ${ino}`,
-      () => undefined,
-    );
-  const originals = new Set([...recorded.values()].map(({ location }) => location).filter(isAbsolute));
-  const own = await identify(directory);
-  for (const path of originals) if ([own, undefined].includes(await identify(path))) originals.delete(path);
-  return originals;
 }
 
 function findNeeded({ logEngine }: Config, { roles, job = '' }: Purpose): ProtectionName[] {

@@ -1,4 +1,4 @@
-import { cp, readFile, rename, rm } from 'node:fs/promises';
+import { cp, readFile, rename, rm, symlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { readConfig, type RawSettings } from '../../../../src/config/config.ts';
@@ -112,8 +112,12 @@ test('the backup goes on, and neither a restored nor a copied site writes into i
   await cp(data, copied, { recursive: true });
   for (const copy of [restored, copied])
     await expect(settingsOf({ data: copy })).rejects.toThrow(`restored, moved or copied from ${data}, which used ${backupTo}`);
-  await expect(settingsOf({ data: copied, backupTo })).rejects.toThrow(`a copy of ${data}, which uses ${backupTo} too`);
+  await settingsOf({ data: copied, backupTo: 'none' });
+  await symlink(backupTo, join(copies, 'link'));
+  for (const path of [backupTo, join(copies, 'link')])
+    await expect(settingsOf({ data: copied, backupTo: path })).rejects.toThrow(`a copy of ${data}, which uses ${backupTo} too`);
   await rename(data, join(copies, 'replaced'));
+  await settingsOf({ data });
   await run({ data: copied, backupTo }, backedUp);
   const lookUp = ({ node }: LocalNode) => requestFrom({}, `${node.url}/api/v1/accounts/lookup?acct=ada`);
   await run({ data: restored, backupTo: 'none' }, async (running) => {
@@ -170,7 +174,8 @@ test('a site changes its media store only to one with its uploads, unless they a
   await expect(run({ data: clone, media: first }, () => undefined, 'erase')).rejects.toThrow(`a copy of ${data}, which uses ${first} too`);
 
   await rename(first, copy);
-  await expect(settingsOf({ data })).rejects.toThrow(`${first}/files is missing, but this site has uploads`);
+  for (const job of [undefined, 'repair-media'])
+    await expect(run({ data }, () => undefined, job)).rejects.toThrow(`${first}/files is missing, but this site has uploads`);
   await settingsOf({ data, media: copy });
   await expect(settingsOf({ data, media: empty })).rejects.toThrow(`the previous store, ${copy},`);
   await run(
