@@ -157,6 +157,8 @@ export async function checkFiles(files: ImportFiles, context: CheckContext): Pro
     ]),
     ...(unknown > 0 ? [{ what: 'likes and reposts of posts that the posts file does not have', count: unknown }] : []),
   ];
+  // An archive's content includes its own follows.
+  const otherFollows = archive && files.follows === files.posts ? undefined : following;
   const reasons = sumByReason(leftOut).map(({ what }) => what);
   return {
     follows,
@@ -174,7 +176,7 @@ export async function checkFiles(files: ImportFiles, context: CheckContext): Pro
     leftOut: leftOut.filter(({ count }) => count > 0),
     ignored: reading.ignored.list((column) => reasons.some((what) => what.endsWith(excludedReason('', column)))),
     privatelyMentioned: state.privatelyMentioned,
-    contentOrigin: files.author === undefined ? await findContentOrigin(archive, following, messages) : undefined,
+    contentOrigin: files.author === undefined ? await findContentOrigin(archive, otherFollows, messages) : undefined,
     narrowed: archive?.posts.filter(({ isNarrowed }) => isNarrowed).length ?? 0,
   };
 }

@@ -1,6 +1,5 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { isStorable } from '../../actors/decider.ts';
-import type { Handle } from '../../platform/handle.ts';
 import { importedTextRejection, postTextRejection } from '../../network/content/posts/text-rules.ts';
 import { isPublicOrUnlisted } from '../../network/content/posts/details.ts';
 import { textParts } from '../../text/text-parts.ts';
@@ -10,8 +9,9 @@ import type { ArchivePost, PostsArchive } from '../posts-file.ts';
 import { ImportFileError } from '../text/import-file-error.ts';
 import { type FileUser, handleOf, quote } from '../users.ts';
 import { type Archive, type ArchivedPost, asFollowersOnly, skipReasons } from './archived-post.ts';
-import { addressOf, unknownServer } from '../people/origin.ts';
+import { unknownServer } from '../people/origin.ts';
 import { compareIds } from '../links.ts';
+import { indexByUsername, type Site } from '../people/site-id.ts';
 
 export interface AudienceOptions {
   readonly followersOnly?: boolean | undefined;
@@ -24,8 +24,7 @@ export interface OwnedArchive extends Archive {
   readonly owner: FileUser;
 }
 
-/** Maps the former `name@server` of each archive's owner to their local handle. */
-type Owners = ReadonlyMap<string, Handle>;
+type FindArchive = (username: string, site: Site) => OwnedArchive | undefined;
 type Sources = ReadonlyMap<string, { readonly post: ArchivedPost; readonly archive: OwnedArchive }>;
 
 /** Yield to the event loop regularly, because the node may be serving requests. */
@@ -43,12 +42,12 @@ export async function mergeArchives(
 ): Promise<PostsArchive> {
   // Statuses by many authors are treated as seed data, like a table, and not as personal history.
   const isHistory = archives.length === 1 || archives.every(({ network }) => network !== 'api');
-  const owners = new Map(archives.map(({ username = '', server, owner }) => [addressOf(username.toLowerCase(), server), handleOf(owner)]));
+  const findArchive = indexByUsername(archives, ({ username }) => username?.toLowerCase());
   const sources = indexPostsById(archives);
   const [posts, omitted]: [ArchivePost[], ArchivePost[]] = [[], []];
   const leftOut: Skipped[] = [];
   for (const archive of archives) {
-    const { owner: author, folder, server } = archive;
+    const { owner: author, folder } = archive;
     for (const [index, original] of archive.posts.entries()) {
       if (index % postsPerTurn === 0) await nextTurn();
       // Pages that were saved from an API may overlap.
@@ -65,7 +64,7 @@ export async function mergeArchives(
         author,
         key: linked.id,
         ...(isPresumedPrivate && { isPresumedPrivate }),
-        text: keepsMentions ? linked.text : qualifyMentions(linked.text, server, owners),
+        text: keepsMentions ? linked.text : qualifyMentions(linked.text, archive, findArchive),
         ...(details && Object.keys(details).length > 0 && { details }),
         ...(images && { images: images.map((image) => ({ ...image, folder })) }),
       };
@@ -88,8 +87,11 @@ export async function mergeArchives(
           ? account.profile
           : {
               ...account.profile,
-              bio: qualifyMentions(account.profile.bio, server, owners),
-              fields: (account.profile.fields ?? []).map(({ name, value }) => ({ name, value: qualifyMentions(value, server, owners) })),
+              bio: qualifyMentions(account.profile.bio, { server }, findArchive),
+              fields: (account.profile.fields ?? []).map(({ name, value }) => ({
+                name,
+                value: qualifyMentions(value, { server }, findArchive),
+              })),
             },
       owner,
       folder,
@@ -140,14 +142,15 @@ function withCheckedLinks(post: ArchivedPost, { folder }: OwnedArchive, sources:
 }
 
 /** The local `@ben` may be somebody else, so a mention stays local only if that person's archive is part of the import. */
-function qualifyMentions(text: string, server: string | undefined, owners: Owners): string {
+function qualifyMentions(text: string, site: Site, findArchive: FindArchive): string {
   if (!/[@\uff20]/.test(text)) return text;
-  const host = server ?? unknownServer;
+  const host = site.server ?? unknownServer;
   return textParts(text)
     .map((part) => {
       if (part.type !== 'mention') return part.text;
-      const local = owners.get(`${part.handle}@${host}`);
-      if (local === undefined) return `${part.text.normalize('NFKC')}@${host}`;
+      const owner = findArchive(part.handle, site)?.owner;
+      if (owner === undefined) return `${part.text.normalize('NFKC')}@${host}`;
+      const local = handleOf(owner);
       return local === part.handle ? part.text : `@${local}`;
     })
     .join('');

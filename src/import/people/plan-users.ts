@@ -29,7 +29,7 @@ export async function planUsers(files: CheckedFiles, accounts: Accounts): Promis
   const senders = [...new Set(messages.map(({ from }) => from))];
   const existing = await accounts.matchAll([...users, ...senders], provenOriginsOf);
   const namesakes = [...existing].flatMap(([user, match]) => (match === 'namesake' ? handleOf(user) : []));
-  if (namesakes.length > 0) throw namesakesFound(namesakes);
+  if (namesakes.length > 0) throw namesakesFound(namesakes, files.contentOrigin !== undefined);
 
   const mentioned = await accounts.matchAll([...files.privatelyMentioned], () => [tableOrigin]);
   const isDrawn = (_: unknown, at: number) => existing.get(userIndex.users[at]!) !== 'named';
@@ -47,12 +47,13 @@ export async function planUsers(files: CheckedFiles, accounts: Accounts): Promis
 
 const listedMax = 20;
 
-function namesakesFound(handles: readonly string[]): ImportFailed {
+function namesakesFound(handles: readonly string[], isUnconfirmed: boolean): ImportFailed {
   const listed = handles.slice(0, listedMax);
   const names = `${listed.join(', ')}${handles.length > listedMax ? ` and ${handles.length - listedMax} more` : ''}`;
   return new ImportFailed(
     'REFUSED',
     `nothing was posted, because these usernames in the files belong to existing accounts, which may be other people's: ${names}. ` +
-      `If they are the same people, add --same-users ${handles.length > listedMax ? 'all' : listed.join(',')}. Otherwise, rename them in a table, or import their archives separately with --author NEW_HANDLE`,
+      (isUnconfirmed ? 'Anyone can edit an archive, so only a repetition of the same import is trusted. ' : '') +
+      `If they are the same people, add --same-users ${handles.length > listedMax ? 'all' : listed.join(',')}. Otherwise, ${isUnconfirmed ? 'choose another username' : 'rename them in a table, or import their archives separately'} with --author NEW_HANDLE`,
   );
 }

@@ -11,6 +11,7 @@ import type { ArchivedAccount } from './archived-account.ts';
 import type { Following } from './following-file.ts';
 import type { ItemImporter } from './item-importer.ts';
 import type { FollowOptions } from '../../network/graph/follow-options/events.ts';
+import { indexByUsername } from '../people/site-id.ts';
 
 // Follows, blocks and mutes from personal files never register anybody: that would take the handles of people who may want to join later.
 
@@ -24,13 +25,13 @@ export async function importFollowsAmongArchives(
   context: ImportContext,
 ): Promise<void> {
   if (accounts.every(({ following }) => following.length === 0)) return;
-  const byAddress = new Map(accounts.map((account) => [`${account.formerName}@${account.server}`, account]));
+  const findAccount = indexByUsername(accounts, ({ formerName }) => formerName);
   const database = await context.readModels?.();
-  for (const { owner, formerName, server, following, followOptions } of accounts) {
+  for (const { owner, formerName, server, siteId, following, followOptions } of accounts) {
     const followerId = userIdOf(handleOf(owner), context.namespace);
     let everFollowed: ReadonlySet<UserId> | undefined;
     for (const handle of following) {
-      const followee = byAddress.get(`${handle}@${server}`);
+      const followee = findAccount(handle, { server, siteId });
       const item = `${formerName} follows ${handle}`;
       if (followee === undefined || followee.owner === owner) {
         if (reportOthers) importer.skipItem('follows of people outside this import: name the archive with --follows to add them', item);

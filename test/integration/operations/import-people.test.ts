@@ -101,6 +101,17 @@ describe('an existing account with the same username', () => {
     await importExport(from('one', 'localhost:8080', 'lou'));
     expect((await importExport(from('two', 'localhost:8080', 'mia', 'lou'))).added?.message).toBeUndefined();
     expect((await importExport(from('one', 'one.example', 'noa', 'lou'))).added).toEqual({ message: 1 });
+
+    const follower = (siteId: string, host: string, name: string) =>
+      Object.entries({ ...from(siteId, host, name), 'following_accounts.csv': `Account address\noda@${host}\n` });
+    const exports = {
+      oda: Object.entries(from('one', 'localhost:8080', 'oda')),
+      per: follower('one', 'one.example', 'per'),
+      quy: follower('two', 'localhost:8080', 'quy'),
+    };
+    const files = Object.entries(exports).flatMap(([name, entries]) => entries.map(([file, content]) => [`${name}/${file}`, content]));
+    const { follows, examples = {} } = await importExport(Object.fromEntries(files), { messages: undefined });
+    expect([follows, Object.values(examples).flat()]).toEqual([1, ['quy follows oda']]);
   });
 
   test('keeps its origin through a new name and an erasure', async () => {

@@ -11,7 +11,7 @@ import type { ExportSource } from '../../model/export/exporter.ts';
 import type { FeatureParts } from '../../model/feature.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
 import { findOwner } from './queries.ts';
-import { isClosedSite } from '../../instance/members-only/setting.ts';
+import { isClosedTo } from '../../instance/members-only/setting.ts';
 
 export interface Archive {
   readonly fileName: string;
@@ -71,7 +71,7 @@ export function createOwnExport(
       store: images.storage?.store,
       publicUrl: context.clientInfo.publicUrl,
     };
-    const archive = await exportAccount({ ...ports, isClosedSite: isClosedSite(services) }, viewerId, language);
+    const archive = await exportAccount({ ...ports, isClosedSite: isClosedTo(services, context.clientInfo) }, viewerId, language);
     if (archive === undefined) throw apiError('UNAUTHENTICATED');
     return archive;
   };
