@@ -22,7 +22,7 @@ export async function* measureEvents(testbed: Testbed): AsyncGenerator<Result> {
     testbed.progress(`events: a log of ${scale}x`);
     const name = `events-${scale}`;
     const { commits } = await generateNetwork(join(testbed.folder, name), testbed.sizes.feedUsers * scale);
-    const system = await testbed.startSystem(name, { STARLING_SERVER_KEYS: serverKey });
+    const system = await testbed.startSystem(name, { STARLING_SERVER_KEYS: serverKey, STARLING_BACKEND_ONLY: 'false' });
     try {
       await system.settle();
       yield measureMemory(system, commits, scale);
