@@ -30,6 +30,7 @@
   const isRing = ({ outlineStyle, boxShadow }) => outlineStyle !== 'none' || boxShadow.includes('inset');
 
   const tried = new Set();
+  let before;
   let wanted;
 
   window.inspector = {
@@ -69,14 +70,20 @@
       const order = stops();
       const at = order.findIndex((each, index) => index > 0 && !tried.has(kindOf(each)));
       if (at < 0) return false;
-      wanted = order[at];
+      [before, wanted] = [order[at - 1], order[at]];
       tried.add(kindOf(wanted));
-      order[at - 1].focus({ preventScroll: true });
+      before.focus({ preventScroll: true });
       return true;
     },
 
     /** Call this after pressing Tab. */
     focusProblems() {
+      const order = stops();
+      // A list may have loaded more items in between, so this kind of control gets another turn.
+      if (order.includes(before) && order[order.indexOf(before) + 1] !== wanted) {
+        tried.delete(kindOf(wanted));
+        return [];
+      }
       if (document.activeElement !== wanted) return [`Tab leads to ${kindOf(document.activeElement)}, not to ${kindOf(wanted)}`];
       const hasRing = [wanted, wanted.parentElement, wanted.nextElementSibling].some(
         (each) => each && [null, '::after'].some((part) => isRing(getComputedStyle(each, part))),
