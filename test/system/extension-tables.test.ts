@@ -1,4 +1,4 @@
-import { cp } from 'node:fs/promises';
+import { cp, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { findExtensionSchemas } from '../../src/network/extension/tables/schemas.ts';
@@ -108,6 +108,7 @@ test('a forced replay without the module drops tables that contain commits that 
   const { token } = await register(node.url, 'ada');
   await readTotal(node.url, await postRun(node.url, token, 5));
   await node.stop();
+  await rm(data, { recursive: true });
   await succeed(['replay', '--force', '--data', snapshot], env);
   expect(await findExtensionSchemas(database)).toEqual([]);
 });
