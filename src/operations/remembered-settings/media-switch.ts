@@ -59,7 +59,7 @@ export async function refuseStoreWithoutUploads(start: Start, stores: OpenedStor
   );
 }
 
-/** A start would create the folder of an unmounted disk anew, and split the uploads between the two. */
+/** If the disk is not mounted, a start would create an empty folder, and new uploads would go there. */
 async function refuseMissingFolder(start: Start, stores: OpenedStores, logger: Logger): Promise<void> {
   const { media } = start.config;
   if (media === undefined || !('folder' in media)) return;
