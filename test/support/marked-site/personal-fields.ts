@@ -29,7 +29,7 @@ const unmarkable = new Set([
   'AliasAdded.handle',
   // Only an extension's rule writes this. The random histories of the redaction tests cover it.
   'ScheduledPostFailed.ruleMessage',
-  // They also cover this, which is written only beside a node of 0.5.0.
+  // They also cover this, which only earlier releases wrote.
   'ChannelPostRemoved.reason',
 ]);
 

@@ -37,7 +37,6 @@ const hasLink = ({ channelLinks }: ChannelLinksState, code: string): boolean => 
 const createChannelLink = defineCommand('CreateChannelLink', {
   rateLimit: 'own-counter',
   format: 9,
-  requiredFormat: ({ uses }) => (uses === undefined ? undefined : 10),
   fields: { by: byField, code: codeField, now: field.integer, expiresAt: field.integer, uses: field.integer.optional() },
   fingerprint: [],
   decide({ by, code, now, expiresAt, uses }, state: ChannelLinksState) {
@@ -68,18 +67,16 @@ function checkUse({ code, userId }: Use, { channelLinks, blocked }: State): Link
 
 const toUsed = ({ code, by }: Link, userId: UserId) => ({ type: 'ChannelLinkUsed', code, userId, ...(by && { creatorId: by }) }) as const;
 
-/** Without `formerRole`, a node of 0.5.0 may be running. It could not read the use, and no link can have a limit yet. */
 function admit(link: Link, command: Use & { readonly formerRole?: string }, state: State): UserEvent[] {
-  const { userId, formerRole } = command;
-  const used = (formerRole ?? link.limit) ? [{ ...toUsed(link, userId), admits: true } as const] : [];
-  return [beginAdmission(state, userId), ...logRoleChange({ ...command, by: link.by, role: 'MEMBER' }, state), ...used];
+  const { userId } = command;
+  const used = { ...toUsed(link, userId), admits: true } as const;
+  return [beginAdmission(state, userId), ...logRoleChange({ ...command, by: link.by, role: 'MEMBER' }, state), used];
 }
 
 /** Admits a member of the site to a private channel. */
 const admitByLink = defineCommand('AdmitByLink', {
   rateLimit: 'follows',
   format: 9,
-  requiredFormat: ({ formerRole }) => formerRole && 10,
   fields: { userId: field.userId, code: codeField, formerRole: formerRoleField },
   fingerprint: ['userId'],
   decide(command, state: State) {

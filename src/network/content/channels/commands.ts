@@ -25,7 +25,6 @@ const [access, posting] = [field.oneOf(channelAccesses), field.oneOf(channelPost
 const createChannel = defineCommand('CreateChannel', {
   rateLimit: 'profile',
   format: 8,
-  requiredFormat: ({ notifyDefault }) => notifyDefault && 10,
   fields: {
     profile: field.record(profile),
     access,
@@ -59,7 +58,6 @@ export const updateFields = {
 export const updateChannel = defineCommand('UpdateChannel', {
   rateLimit: 'profile',
   format: 8,
-  requiredFormat: ({ changed, notifyDefault }) => (changed ?? notifyDefault) && 10,
   fields: {
     by: byField,
     ...updateFields,
@@ -98,7 +96,6 @@ export const updateChannel = defineCommand('UpdateChannel', {
 const deleteChannel = defineCommand('DeleteChannel', {
   rateLimit: 'unlimited',
   format: 8,
-  requiredFormat: ({ ineligible }) => ineligible && 10,
   fields: { by: byField, byOperator: field.flag, ineligible: ineligibleField.optional() },
   fingerprint: [],
   decide: (command, state: OwnershipState) =>
@@ -108,7 +105,7 @@ const deleteChannel = defineCommand('DeleteChannel', {
 const suspendChannel = defineCommand('SuspendChannel', {
   rateLimit: 'unlimited',
   format: 8,
-  // Only gateways of 0.5.0 set `staffId`. Later ones send `DecideChannel` for staff.
+  // No gateway sets `staffId`, because staff send `DecideChannel`.
   fields: { suspended: field.boolean, staffId: field.userId.optional(), byOperator: operatorOnly },
   fingerprint: ['suspended'],
   decide({ suspended, staffId }, { standing }: ChannelState) {
@@ -122,7 +119,6 @@ const suspendChannel = defineCommand('SuspendChannel', {
 
 export const pinChannelPost = defineCommand('PinChannelPost', {
   format: 8,
-  requiredFormat: ({ logged }) => logged && 10,
   fields: {
     by: byField,
     postId: field.id(parsePostId),
@@ -163,7 +159,7 @@ export const channelCommands = {
   guard: checkChannelCommand,
 } as const;
 
-/** Deletes a post permanently: a manager's own, or any beside nodes that lack `RemovePost`. It is sent to the author's actor. */
+/** Deletes a post permanently, which managers do only to their own. It is sent to the author's actor. */
 const removeChannelPost = defineCommand('RemoveChannelPost', {
   rateLimit: 'unlimited',
   format: 8,

@@ -76,7 +76,6 @@ export const setChannelRole = defineCommand('SetChannelRole', {
     ],
   },
   format: 8,
-  requiredFormat: ({ formerRole, ineligible }) => (formerRole ?? ineligible) && 10,
   fields: {
     by: byField,
     userId: field.userId,
@@ -84,7 +83,7 @@ export const setChannelRole = defineCommand('SetChannelRole', {
     absent: absentField,
     /** The user has asked to join, so the two member roles also accept them. */
     isWaiting: field.flag,
-    /** Staff may only send it to a channel without a manager. Only gateways of 0.5.0 set this; later ones send `DecideChannel`. */
+    /** Staff may only send it to a channel without a manager. No gateway sets this, because staff send `DecideChannel`. */
     ifUnmanaged: field.flag,
     /** The command invites the user or answers their request, and they are to be notified. */
     notifies: field.flag,
@@ -136,7 +135,6 @@ export const setChannelRole = defineCommand('SetChannelRole', {
 export const admitToChannel = defineCommand('AdmitToChannel', {
   rateLimit: 'unlimited',
   format: 9,
-  requiredFormat: ({ formerRole }) => formerRole && 10,
   fields: { userId: field.userId, role: memberRoleField, renews: renewsField, formerRole: formerRoleField },
   fingerprint: ['userId', 'role'],
   fingerprintType: 'SetChannelRole',
@@ -180,7 +178,6 @@ const useChannelInvitation = defineCommand('UseChannelInvitation', {
 const leaveChannel = defineCommand('LeaveChannel', {
   rateLimit: 'own-counter',
   format: 8,
-  requiredFormat: ({ ineligible }) => ineligible && 10,
   fields: {
     userId: field.userId,
     absent: absentField,

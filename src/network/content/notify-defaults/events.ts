@@ -1,8 +1,6 @@
 import { defineEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
 
-export const notifyDefaultsGeneration = 8;
-
 /** `NEW_MEMBERS` applies only to the memberships that begin after the event. */
 const notifyDefaults = ['OFF', 'NEW_MEMBERS', 'ON'] as const;
 export type NotifyDefault = (typeof notifyDefaults)[number];
@@ -12,7 +10,7 @@ export const notifyDefaultField = field.oneOf(notifyDefaults);
 export const notifyDefaultEvents = {
   /** Sets the option `notify` for the members who have not chosen it themselves. Without this event, it is off. */
   ChannelNotifyDefaultSet: defineEvent('ChannelNotifyDefaultSet', {
-    generation: notifyDefaultsGeneration,
+    generation: 8,
     fields: { setting: notifyDefaultField },
     affects: [],
     ifUndone: 'harmless',

@@ -5,23 +5,17 @@ import type { JobServices } from '../../model/jobs/job.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import type { ChannelRules } from '../../model/values/channel.ts';
-import { notifyDefaultsGeneration, type NotifyDefault } from './events.ts';
+import type { NotifyDefault } from './events.ts';
 
 // A product's channels notify nobody unless it asks for that. Its programs may predate the default, and would get notifications that they
 // do not expect.
 
 export const suitsNotifications = ({ access, posting }: ChannelRules): boolean => access !== 'OPEN' || posting === 'MANAGERS';
 
-/** The field of `CreateChannel`. Beside a node of 0.5.0, it is left to `initializeBatch`, unless the creator wants something else. */
-export async function chooseFirstDefault(
-  context: Context,
-  rules: ChannelRules,
-  wanted: NotifyDefault | null | undefined,
-): Promise<{ readonly notifyDefault?: NotifyDefault }> {
+/** The default of a new channel whose creator has not chosen one. */
+export async function chooseFirstDefault(context: Context, rules: ChannelRules): Promise<NotifyDefault> {
   const isOfProduct = context.hasServerKey || (await loadExternalId(context, context.viewerId!)) !== null;
-  const usual = suitsNotifications(rules) && !isOfProduct ? 'ON' : 'OFF';
-  const notifyDefault = wanted ?? usual;
-  return notifyDefault !== usual || context.services.cluster.understands(notifyDefaultsGeneration) ? { notifyDefault } : {};
+  return suitsNotifications(rules) && !isOfProduct ? 'ON' : 'OFF';
 }
 
 const channelsPerBatch = 200;

@@ -94,7 +94,6 @@ export type CreatePost = Typed<'CreatePost', typeof createFields>;
 export const createPost = defineCommand('CreatePost', {
   rateLimit: { charges: postCharges, without: withoutBystanders },
   format: 3,
-  requiredFormat: ({ alternateId }) => alternateId && 10,
   fields: createFields,
   fingerprint({ text, inReplyTo, details, channel, quotePolicy, externalId }) {
     const baseFields: unknown[] = [text, inReplyTo?.postId ?? null, ...(isQuoteRestriction(quotePolicy) ? [quotePolicy] : [])];
@@ -128,7 +127,6 @@ export const createPost = defineCommand('CreatePost', {
 /** Creates a post from a personal archive: see `PostHistory`. */
 const importPost = defineCommand('ImportPost', {
   format: 7,
-  requiredFormat: ({ alternateId }) => alternateId && 10,
   fields: { ...migratableFields, history: field.matching(isPostHistory) },
   isValid: ({ history, inReplyTo }) => !(history.parentUnavailable && inReplyTo),
   fingerprint: ['postId'],

@@ -1,5 +1,4 @@
 import type { UserId } from '../../../events/ids.ts';
-import type { Context } from '../../model/context.ts';
 import type { PostRow } from '../../model/rows/post-row.ts';
 
 // The event feed also works without the read models, so a like or a record stores the channel of its post.
@@ -9,5 +8,4 @@ export const channelIdField = [
   'The channel that the post is in, if any. It is also absent from migrated events, and from those written before the upgrade to 0.6.0.',
 ] as const;
 
-export const channelOfReaction = ({ services }: Context, { channel }: PostRow): { readonly channelId?: UserId } =>
-  channel && services.cluster.understands(8) ? { channelId: channel.id } : {};
+export const channelOfReaction = ({ channel }: PostRow): { readonly channelId?: UserId } => (channel ? { channelId: channel.id } : {});

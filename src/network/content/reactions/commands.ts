@@ -25,7 +25,6 @@ function defineReactionCommand<const Type extends ReactionType>(
 
 const likePost = defineCommand('LikePost', {
   format: 4,
-  requiredFormat: ({ channelId }) => channelId && 10,
   fields: { postId: field.id(parsePostId), authorId: field.userId, channelId: field.userId.optional() },
   fingerprint: ['postId'],
   conflictKey: ({ postId }) => postId,

@@ -92,7 +92,7 @@ async function react(context: Context, type: ReactionType, { id, commandId }: Po
   if (refusal) return refusal;
   if (interaction && (await listForbiddenInteractions(context, post)).includes(interaction))
     return fail(`${interaction}-not-allowed`, 'id');
-  const command = { type, postId: post.id, authorId: post.author.id, ...(type === 'LikePost' && channelOfReaction(context, post)) };
+  const command = { type, postId: post.id, authorId: post.author.id, ...(type === 'LikePost' && channelOfReaction(post)) };
   const reply = await sendCommand(context, command, commandId);
   if (reply.accepted && post.channel) await context.services.markReadByReaction(context, post);
   return toResult(reply, 'id', { postId: post.id });

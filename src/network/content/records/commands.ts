@@ -25,7 +25,6 @@ export const createRecord = defineCommand('CreateRecord', {
     without: (command) => ({ ...command, isSilent: true as const }),
   },
   format: 7,
-  requiredFormat: ({ channelId }) => channelId && 10,
   fields: {
     recordId: field.id(parseRecordId),
     collection: field.matching(isCollectionName),

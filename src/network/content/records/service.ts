@@ -47,7 +47,7 @@ export async function createRecord(context: Context, input: CreateRecordInput): 
     recordId: newTimedId(context.services.clock, context.services.random) as RecordId,
     ...content,
     ...(postId && { postId }),
-    ...(post && channelOfReaction(context, post)),
+    ...(post && channelOfReaction(post)),
     ...(recipient && { notify: recipient }),
     ...(isPostUnavailable && { isPostUnavailable }),
   };

@@ -14,7 +14,7 @@ import { type UserId, userStreamOf } from '../../../events/ids.ts';
 //
 // A removal is recorded as a deletion, so code that knows nothing about removals does not show the post.
 
-export const removalsGeneration = 8;
+const removalsGeneration = 8;
 
 export const removalFields = {
   postId: field.id(parsePostId),

@@ -69,7 +69,6 @@ function toProfileEvents({ bio, data, bot, locked, joinedAt }: ProductProfile = 
 const registerUser = defineCommand('RegisterUser', {
   rateLimit: 'unlimited',
   format: 3,
-  requiredFormat: ({ profile, linkCode }) => (profile?.bot || linkCode ? 10 : undefined),
   fields: {
     handle: field.id(parseHandle),
     name: field.text.where((name) => name.length <= nameLengthMax),

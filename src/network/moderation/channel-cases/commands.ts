@@ -20,7 +20,6 @@ const measuresWithManager = new Set<ChannelMeasure>(['REPLACE_MANAGERS', 'APPOIN
 const decideChannel = defineCommand('DecideChannel', {
   rateLimit: 'unlimited',
   format: 9,
-  requiredFormat: ({ measures }) => (measures.includes('TRANSFER_OWNERSHIP') ? 10 : undefined),
   fields: {
     decisionId,
     by,

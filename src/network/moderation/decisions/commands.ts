@@ -40,7 +40,6 @@ type State = ModerationState & AccountState & RemovalsState & MessagesState;
 const decide = defineCommand('Decide', {
   rateLimit: 'unlimited',
   format: 6,
-  requiredFormat: ({ removal }) => removal && 10,
   fields: {
     ...decisionFields,
     /** Set if `DELETE` removes the post in a way that can be undone. */
@@ -127,7 +126,6 @@ const appeal = defineCommand('Appeal', {
 const resolveAppeal = defineCommand('AnswerAppeal', {
   rateLimit: 'unlimited',
   format: 6,
-  requiredFormat: ({ restores }) => restores && 10,
   fields: {
     decisionId: field.id(parseDecisionId),
     by: field.userId,

@@ -129,16 +129,6 @@ test('neither a server key nor a token with scopes creates an invitation', async
     expect(await outcomeOf((await createLink(creator, club.id, 'allowSignUp: true')).code)).toBe('invitation-invalid');
 });
 
-test('beside a node of 0.5.0, a link admits members as before', async () => {
-  const older = vi.spyOn(site.system.services.cluster, 'understands').mockImplementation((generation) => generation < 8);
-  onTestFinished(() => older.mockRestore());
-  for (const access of ['INVITATION', 'OPEN'] as const) {
-    const club = await openWithLink(access);
-    expect([await outcomeOf(club.code), await useLink(club.outsider, club.code)]).toEqual(['invitation-invalid', 'ok']);
-    expect(await club.trace()).toEqual({ used: 0, usedBy: [], signUpsLeft: 0 });
-  }
-});
-
 test('a visitor of a members-only site sees the channel only if they can sign up, and never its manager’s profile', async () => {
   const club = await openWithLink();
   const plain = await createLink(club.manager, club.id);

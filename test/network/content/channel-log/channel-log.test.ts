@@ -303,20 +303,6 @@ test('several gateways can work on one revert, and it restores no post after its
   });
 });
 
-test('beside an older node, managers act without entries', async () => {
-  const { manager, ann, ben, setRole, act, post, log } = await openManagedClub();
-  const before = await log(manager);
-  const older = vi.spyOn(site.system.services.cluster, 'understands').mockImplementation((generation) => generation < 8);
-  onTestFinished(() => older.mockRestore());
-  await actOn(await post(ben, 'Rules'), ann, 'pinChannelPost');
-  expect([await setRole(ben, 'BANNED'), await act(ann, 'updateChannel', 'name: "New"'), await act(manager, 'leaveChannel')]).toEqual([
-    'ok',
-    'ok',
-    'ok',
-  ]);
-  expect(await log(ann)).toEqual(before);
-});
-
 test('what was erased does not return, and a replay gives equal tables', async () => {
   const { ann, ben, setRole, act, post, revert } = await openManagedClub();
   await actOn(await post(ben, 'Gone'), ann, 'removeChannelPost');

@@ -29,9 +29,15 @@ async function newsOf(user: Reader, id: string): Promise<string[]> {
 
 const newsOfAll = (users: readonly Reader[], id: string) => Promise.all(users.map((user) => newsOf(user, id)));
 
-/** Runs `act` as if the cluster still had a node of 0.5.0. */
+/** The channels that `act` creates have no default, like those from before there were any. */
 async function beforeUpgrade<T>(act: () => Promise<T>): Promise<T> {
-  const older = vi.spyOn(site.system.services.cluster, 'understands').mockImplementation((generation) => generation < 8);
+  const { commands } = site.system.services;
+  const send = commands.send.bind(commands);
+  const older = vi.spyOn(commands, 'send').mockImplementation((userId, command, options) => {
+    if (command.type !== 'CreateChannel') return send(userId, command, options);
+    const { notifyDefault: _, ...rest } = command;
+    return send(userId, rest, options);
+  });
   return act().finally(() => older.mockRestore());
 }
 
@@ -109,12 +115,7 @@ test('a revert restores the default and the members, and an opt-out survives bei
 
 test('an upgrade turns it on for newcomers only, until a manager turns it on for all', async () => {
   const [job] = (await jobs(site.system.services, undefined as never)) as [PeriodicJob];
-  await runOnce(job);
-  const [news, forum] = await beforeUpgrade(async () => {
-    const clubs = [await openClub('OPEN', 'posting: MANAGERS notifyDefault: ON'), await openClub('OPEN')] as const;
-    await runOnce(job);
-    return clubs;
-  });
+  const [news, forum] = await beforeUpgrade(async () => [await openClub('OPEN', 'posting: MANAGERS'), await openClub('OPEN')] as const);
   const { id, manager, ann, ben, outsider, act, read, post } = news;
   await act(ben, 'setChannelOptions', 'notify: false');
   expect(await read(ann, 'notifyDefault')).toEqual({ notifyDefault: 'OFF' });

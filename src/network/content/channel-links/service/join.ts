@@ -12,7 +12,7 @@ import { completeAdmission } from '../../channel-admissions/complete.ts';
 import { isMember, type ChannelRole } from '../../channels/role-queries.ts';
 import { loadChannel, loadMembership } from '../../channels/service/access.ts';
 import { joinChannel } from '../../channels/service/membership.ts';
-import { canLog, currentResult, sendToChannel, unchanged, type ChannelResult } from '../../channels/service/send.ts';
+import { currentResult, sendToChannel, unchanged, type ChannelResult } from '../../channels/service/send.ts';
 import { findUsableLink, hasLeftSince, type ChannelLink } from '../queries.ts';
 
 export interface ChannelLinkPreview extends ChannelLink, Pick<ChannelRow, 'name' | 'description' | 'access'> {
@@ -64,7 +64,7 @@ export async function joinChannelByLink(
   if (refusal) return fail(refusal, 'code');
   if (link.access === 'OPEN') return joinOpenChannel(context, link, commandId ?? null);
   if (isMember(viewerRole)) return unchanged(context, channelId, commandId, ['AdmitByLink', userId]);
-  const command = { type: 'AdmitByLink', userId, code: link.code, ...(canLog(context) && { formerRole: viewerRole }) } as const;
+  const command = { type: 'AdmitByLink', userId, code: link.code, formerRole: viewerRole } as const;
   const begun = await sendToChannel(context, channelId, command, commandId, 'code');
   if (!begun.ok) return begun;
   await completeAdmission(services, { channelId, userId });
@@ -75,7 +75,7 @@ export async function joinChannelByLink(
 async function joinOpenChannel(context: Context, link: ChannelLinkPreview, commandId: string | null): Promise<ChannelResult> {
   const { channelId, code, viewerRole } = link;
   const action = asOneAction(context);
-  if (!isMember(viewerRole) && canLog(context)) {
+  if (!isMember(viewerRole)) {
     const used = await sendToChannel(action, channelId, { type: 'UseChannelLink', userId: viewerOf(context), code }, commandId, 'code');
     if (!used.ok) return used;
   }

@@ -8,7 +8,7 @@ import type { Context } from '../../../model/context.ts';
 import { fail, type Result } from '../../../model/result.ts';
 import type { ChannelRow } from '../../../model/values/channel.ts';
 import { findCurrentView, loadMembership } from '../../channels/service/access.ts';
-import { canLog, managerOf, sendToChannel, type ChannelInput, type ChannelResult } from '../../channels/service/send.ts';
+import { managerOf, sendToChannel, type ChannelInput, type ChannelResult } from '../../channels/service/send.ts';
 import { codeLengthMax } from '../commands.ts';
 import { readLinks, readLinkUsers, type ChannelLink } from '../queries.ts';
 import { isProduct } from '../../../../gateway/context.ts';
@@ -36,8 +36,8 @@ export async function createChannelLink(
   const command = { type: 'CreateChannelLink', ...manager, code, now, expiresAt, ...(uses && { uses }) } as const;
   const result = await sendToChannel(context, channelId, command, null);
   if (!result.ok) return result;
-  // The link comes first, so that an interruption cannot leave an invitation that it does not restrict. A node of 0.5.0 would ignore the link.
-  if (allowSignUp && manager.by && canLog(context)) await inviteWithLink(context, { code, channelId, days, uses });
+  // The link comes first, so that an interruption cannot leave an invitation that it does not restrict.
+  if (allowSignUp && manager.by) await inviteWithLink(context, { code, channelId, days, uses });
   return { ...result, link: { code, channelId, creatorId: manager.by ?? null, expiresAt, uses, used: 0 } };
 }
 

@@ -8,7 +8,7 @@ import { countLapsedInvitations } from './queries.ts';
 export interface Invitation extends Pick<Membership, 'hasLapsedInvitation'> {
   readonly channelId: UserId;
   readonly userId: UserId;
-  readonly formerRole?: ChannelRole;
+  readonly formerRole: ChannelRole;
   readonly commandId: string | null | undefined;
 }
 
@@ -18,7 +18,7 @@ export interface Invitation extends Pick<Membership, 'hasLapsedInvitation'> {
  */
 export async function invite(
   context: Context,
-  { channelId, userId, hasLapsedInvitation, commandId, ...logged }: Invitation,
+  { channelId, userId, hasLapsedInvitation, commandId, formerRole }: Invitation,
 ): Promise<ChannelResult> {
   const { viewerId, loaders, services } = context;
   const relation = viewerId && (await loaders.relations.load(userId));
@@ -32,7 +32,7 @@ export async function invite(
     absent: [],
     notifies: true,
     ...renews,
-    ...logged,
+    formerRole,
   } as const;
   const result = await sendToChannel(context, channelId, command, commandId, 'user');
   if (result.ok || result.error.code !== 'too-many-channel-invitations') return result;

@@ -16,7 +16,7 @@ export const ineligibleField = field.userId.list(limits.channelManagersMax);
 
 interface OwnersCommand {
   readonly by?: UserId;
-  /** Absent beside a node of 0.5.0, and in a migration. */
+  /** If it is absent, as in a migration, ownership is neither checked nor passed on. */
   readonly ineligible?: readonly UserId[];
 }
 

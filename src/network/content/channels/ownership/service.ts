@@ -1,11 +1,10 @@
-import type { UserId } from '../../../../events/ids.ts';
 import { isProduct } from '../../../../gateway/context.ts';
 import type { Context } from '../../../model/context.ts';
 import { findUserId } from '../../../model/lookups.ts';
 import { fail } from '../../../model/result.ts';
 import { findIneligibleManagers } from '../role-queries.ts';
 import type { ChannelView } from '../service/access.ts';
-import { canLog, type ChannelInput, type ChannelResult, managerOf, sendToChannel } from '../service/send.ts';
+import { type ChannelInput, type ChannelResult, managerOf, sendToChannel } from '../service/send.ts';
 
 export interface TransferInput extends ChannelInput {
   readonly user: string;
@@ -24,9 +23,4 @@ export async function handOverChannel(context: Context, { channel, role }: Chann
     input.commandId,
     'user',
   );
-}
-
-/** The field that lets the channel's actor tell who the owner is. */
-export async function findOwnershipFacts(context: Context, channelId: UserId): Promise<{ readonly ineligible?: readonly UserId[] }> {
-  return canLog(context) ? { ineligible: await findIneligibleManagers(context.services.database, channelId) } : {};
 }

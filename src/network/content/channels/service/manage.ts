@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { type IdempotentInput, fail } from '../../../model/result.ts';
 import { type ChannelRules, deriveChannelId, externalChannelId, parseChannelId } from '../../../model/values/channel.ts';
-import { type ChannelInput, type ChannelResult, canLog, managerOf, sendToChannel } from './send.ts';
+import { type ChannelInput, type ChannelResult, managerOf, sendToChannel } from './send.ts';
 import type { Command } from '../../../../actors/decider.ts';
 import type { Context } from '../../../model/context.ts';
 import { mayCreateChannels } from './creators.ts';
@@ -16,7 +16,7 @@ import { findExternalChannelId } from './read.ts';
 import { findChannels } from '../queries.ts';
 import { findAbsentManagers } from '../role-queries.ts';
 import { parseName, parseBio } from '../../../identity/accounts/names.ts';
-import { findOwnershipFacts } from '../ownership/service.ts';
+import { findIneligibleManagers } from '../role-queries.ts';
 import { profileKinds } from '../../channel-log/subjects.ts';
 import type { NotifyDefault } from '../../notify-defaults/events.ts';
 import { chooseFirstDefault } from '../../notify-defaults/service.ts';
@@ -54,8 +54,8 @@ export async function createChannel(context: Context, input: CreateInput): Promi
   const parsed = await parseProfile(context, input);
   if (!parsed.ok) return parsed;
   const rules = { access, posting: posting ?? 'MEMBERS' };
-  const notifications = await chooseFirstDefault(context, rules, input.notifyDefault);
-  const command = { type: 'CreateChannel', profile: parsed.profile, ...rules, ...notifications } as const;
+  const notifyDefault = input.notifyDefault ?? (await chooseFirstDefault(context, rules));
+  const command = { type: 'CreateChannel', profile: parsed.profile, ...rules, notifyDefault } as const;
   const owners = { ...(externalId !== null && { externalId }), ...(managerId && { managerId }) };
   const action = asOneAction(context);
   const created = await sendToChannel(action, channelId, { ...command, ...owners }, commandId);
@@ -94,7 +94,7 @@ export async function updateChannel(context: Context, input: UpdateInput): Promi
     ...(access && { access }),
     ...(posting && { posting }),
     ...(notifyDefault && { notifyDefault }),
-    ...(canLog(context) && { changed: profileKinds.filter((kind) => differs[kind]) }),
+    changed: profileKinds.filter((kind) => differs[kind]),
   } as const;
   return sendToChannel(context, channel.id, command, input.commandId);
 }
@@ -112,7 +112,7 @@ export async function deleteChannel(context: Context, { id, commandId }: Channel
     {
       type: 'DeleteChannel',
       ...manager,
-      ...(await findOwnershipFacts(context, channelId)),
+      ineligible: await findIneligibleManagers(context.services.database, channelId),
       ...(isProduct(context) && { byOperator: true }),
     },
     commandId,

@@ -7,8 +7,7 @@ import { hasNoFollow, sendFollow } from '../../../graph/follows/send.ts';
 import { parseChannelId } from '../../../model/values/channel.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
-import { findAbsentManagers, findMemberships, isMember, type Membership } from '../role-queries.ts';
-import { findOwnershipFacts } from '../ownership/service.ts';
+import { findAbsentManagers, findIneligibleManagers, findMemberships, isMember, type Membership } from '../role-queries.ts';
 import { pickOptions } from '../../../graph/follow-options/commands.ts';
 import { sendCommand } from '../../../../gateway/send-command.ts';
 
@@ -58,12 +57,12 @@ export async function leaveChannel(context: Context, { id, commandId }: ChannelI
   const view = await findCurrentView(context, id);
   if (view === undefined || view.role === 'NONE' || view.role === 'BANNED')
     return unchanged(context, channelId, commandId, ['LeaveChannel', userId]);
-  if (view.role === 'REQUESTED' && context.services.cluster.understands(8))
+  if (view.role === 'REQUESTED')
     return sendToChannel(context, channelId, { type: 'WithdrawChannelRequest', userId, byOperator: true }, commandId);
   const answer = view.role === 'INVITED' && ({ declines: true, ...senderOf(view) } as const);
   const absent = await findAbsentManagers(context.services.database, channelId);
-  const facts = { absent, ...answer, ...(await findOwnershipFacts(context, channelId)) };
-  return sendToChannel(context, channelId, { type: 'LeaveChannel', userId, byOperator: true, ...facts }, commandId);
+  const ineligible = await findIneligibleManagers(context.services.database, channelId);
+  return sendToChannel(context, channelId, { type: 'LeaveChannel', userId, byOperator: true, absent, ineligible, ...answer }, commandId);
 }
 
 interface OptionsInput extends ChannelInput {

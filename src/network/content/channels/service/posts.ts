@@ -10,7 +10,7 @@ import { isProduct, viewerOf } from '../../../../gateway/context.ts';
 import { readOwnChannelPosts, findDeletedPins, type ChannelEntry, findChannelEntry } from '../queries.ts';
 import { postEdge } from '../../../model/rows/edges.ts';
 import type { PostActionInput } from '../../posts/input.ts';
-import { type ChannelResult, canLog, sendToChannel, managerOf } from './send.ts';
+import { type ChannelResult, sendToChannel, managerOf } from './send.ts';
 import { fail, type Result, type Failure } from '../../../model/result.ts';
 import { type PostId, parsePostId } from '../../../model/values/post-id.ts';
 import type { UserId } from '../../../../events/ids.ts';
@@ -36,7 +36,7 @@ export async function pinChannelPost(context: Context, input: PostActionInput & 
   return sendToChannel(
     context,
     channelId,
-    { type: 'PinChannelPost', ...managerOf(context), postId, pinned: input.pinned, deleted, ...(canLog(context) && { logged: true }) },
+    { type: 'PinChannelPost', ...managerOf(context), postId, pinned: input.pinned, deleted, logged: true },
     input.commandId,
   );
 }

@@ -1,5 +1,5 @@
-import { type ChannelInput, type ChannelResult, canLog, currentResult, managerOf, unchanged, sendToChannel } from './send.ts';
-import { type ChannelRole, findMemberships, isMember, findAbsentManagers } from '../role-queries.ts';
+import { type ChannelInput, type ChannelResult, currentResult, managerOf, unchanged, sendToChannel } from './send.ts';
+import { type ChannelRole, findMemberships, isMember, findAbsentManagers, findIneligibleManagers } from '../role-queries.ts';
 import type { Context } from '../../../model/context.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
 import { checkTakeover, findCurrentView, hasOwnersRights, isStaff } from './access.ts';
@@ -11,7 +11,6 @@ import { findCredentials } from '../../../identity/accounts/queries.ts';
 import { findRole } from '../../../identity/roles/roles.ts';
 import { invite, type Invitation } from '../invitations/service.ts';
 import { completeAdmission } from '../../channel-admissions/complete.ts';
-import { findOwnershipFacts } from '../ownership/service.ts';
 import { appointManager } from './manage.ts';
 import { isProduct } from '../../../../gateway/context.ts';
 
@@ -36,13 +35,12 @@ export async function setChannelRole(context: Context, { id, user, role: wanted,
   const userId = await findLocalUser(context, user, wanted);
   if (userId === undefined) return fail('user-not-found', 'user');
   const { role: current, isInvited, hasLapsedInvitation } = (await findMemberships(database, userId, [channelId]))[0]!;
-  const logged = canLog(context) && { formerRole: current };
   if (isProduct(context) && isMember(wanted) && (isInvited || current === 'NONE' || current === 'BANNED'))
-    return admit(context, { channelId, userId, commandId, ...logged }, wanted);
+    return admit(context, { channelId, userId, commandId, formerRole: current }, wanted);
   if (wanted === current || (wanted === 'INVITED' && isMember(current)))
     return unchanged(context, channelId, commandId, ['SetChannelRole', userId, wanted]);
   const role = wanted === 'INVITED' && current === 'REQUESTED' ? 'MEMBER' : wanted;
-  if (role === 'INVITED') return invite(context, { channelId, userId, hasLapsedInvitation, commandId, ...logged });
+  if (role === 'INVITED') return invite(context, { channelId, userId, hasLapsedInvitation, commandId, formerRole: current });
   if (current === 'MANAGER' && userId !== context.viewerId && !hasOwnersRights(context, view)) return fail('not-the-channel-owner', 'user');
   if (role === 'BANNED' && view.channel.access === 'OPEN' && !isProduct(context) && (await findRole(context.services, userId)) !== null)
     return fail('cannot-ban-staff', 'user');
@@ -56,8 +54,8 @@ export async function setChannelRole(context: Context, { id, user, role: wanted,
   const facts = {
     ...(isWaiting && { isWaiting }),
     ...(notifies && { notifies }),
-    ...logged,
-    ...(await findOwnershipFacts(context, channelId)),
+    formerRole: current,
+    ineligible: await findIneligibleManagers(database, channelId),
   };
   return sendToChannel(context, channelId, { ...command, ...manager, ...facts }, commandId, 'user');
 }
@@ -71,7 +69,7 @@ async function findLocalUser(context: Context, input: string, role: ChannelRole)
 /** The product needs no consent from its users, so it invites one and accepts for them. */
 async function admit(
   context: Context,
-  { channelId, userId, commandId, ...logged }: Omit<Invitation, 'hasLapsedInvitation'>,
+  { channelId, userId, commandId, formerRole }: Omit<Invitation, 'hasLapsedInvitation'>,
   role: 'MEMBER' | 'MANAGER',
 ): Promise<ChannelResult> {
   // The actor of a suspended user would refuse to follow the channel.
@@ -80,7 +78,7 @@ async function admit(
   const begun = await sendToChannel(
     context,
     channelId,
-    { type: 'AdmitToChannel', userId, role, renews: true, ...logged },
+    { type: 'AdmitToChannel', userId, role, renews: true, formerRole },
     commandId,
     'user',
   );

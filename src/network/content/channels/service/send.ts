@@ -4,7 +4,6 @@ import type { Context } from '../../../model/context.ts';
 import { isProduct, viewerOf } from '../../../../gateway/context.ts';
 import type { Command } from '../../../../actors/decider.ts';
 import { sendCommand, parseClientCommandId } from '../../../../gateway/send-command.ts';
-import { channelLogGeneration } from '../../channel-log/events.ts';
 import { limits } from '../../../../config/limits.ts';
 
 export type ChannelResult = Result<{ readonly channelId: UserId }>;
@@ -18,9 +17,6 @@ export interface ChannelInput extends IdempotentInput {
  * @throws UNAUTHENTICATED
  */
 export const managerOf = (context: Context): { readonly by?: UserId } => (isProduct(context) ? {} : { by: viewerOf(context) });
-
-/** A node of 0.5.0 can read neither the entries of a channel's log nor a change of its owner. */
-export const canLog = ({ services }: Context): boolean => services.cluster.understands(channelLogGeneration);
 
 /** These changes decide who can read private posts, so they are confirmed only once the read model shows them. */
 export async function sendToChannel(

@@ -77,8 +77,8 @@ async function createExternalPost(context: Context, input: CreatePostInput, exte
     if (!prepared.ok) return prepared;
     if (await externalPosts.isHeld(services, authorId, prepared.command.channel?.id)) return fail('post-held', 'externalId');
     const postId = externalPostId(authorId, externalId, Math.floor(clock.now()));
-    const alternateId = services.cluster.understands(8) && externalPosts.restoredId(services, externalId);
-    const command = { ...prepared.command, postId, externalId, ...(alternateId && { alternateId }) };
+    const alternateId = externalPosts.restoredId(services, externalId);
+    const command = { ...prepared.command, postId, externalId, alternateId };
     await externalPosts.announce(services, externalId, postId);
     const result = await publish(context, { ...prepared, command }, input);
     if (!result.ok) return result;

@@ -12,7 +12,6 @@ import { checkMigratedAccount, type MigrationState } from './state.ts';
 const migrateProfile = defineCommand('MigrateProfile', {
   rateLimit: 'unlimited',
   format: 9,
-  requiredFormat: ({ profile }) => (profile.bot === undefined ? undefined : 10),
   fields: {
     version: field.integer,
     profile: field.record({

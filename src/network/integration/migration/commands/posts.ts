@@ -50,7 +50,6 @@ export const isUnedited = ({ editCounts, correctionCounts }: EditsState, postId:
 const correctPost = defineCommand('CorrectPost', {
   rateLimit: 'unlimited',
   format: 9,
-  requiredFormat: ({ editedAt, restores }) => ((editedAt ?? restores) === undefined ? undefined : 10),
   fields: {
     postId: field.id(parsePostId),
     number: field.integer,

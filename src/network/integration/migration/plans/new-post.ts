@@ -50,7 +50,7 @@ export function planNewPost(batch: Batch, row: PostRow, posts: PostLookup, reade
   const post = {
     postId: postEntry.postId,
     // If the ledger is lost, only the author's actor knows that the post was deleted, and under which id.
-    ...(batch.services.cluster.understands(8) && { alternateId: isRestored ? ownId : restored.postId }),
+    alternateId: isRestored ? ownId : restored.postId,
     text: row.text,
     details: {
       ...row.details,

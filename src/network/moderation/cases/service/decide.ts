@@ -24,7 +24,6 @@ import { requireCurrentModerator } from './access.ts';
 import type { ChannelRow } from '../../../model/values/channel.ts';
 import { findAnyChannel } from '../../channel-cases/queries.ts';
 import { findPostOwners, findRemovalByDecision } from '../../../content/removals/queries.ts';
-import { removalsGeneration } from '../../../content/removals/events.ts';
 
 export interface DecideInput extends MeasuresInput, IdempotentInput {
   readonly handle: string;
@@ -93,7 +92,7 @@ async function describeRemoval(
   { services }: Context,
   { postId, measures }: Pick<Decide, 'postId' | 'measures'>,
 ): Promise<Pick<Decide, 'removal'>> {
-  const isRemoval = postId && measures.includes('DELETE') && services.cluster.understands(removalsGeneration);
+  const isRemoval = postId && measures.includes('DELETE');
   const post = isRemoval && (await findPostOwners(services.database, postId));
   return post ? { removal: post.channelId ? { channelId: post.channelId } : {} } : {};
 }
