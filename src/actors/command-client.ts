@@ -1,6 +1,7 @@
 import type { NonEmpty } from '../events/event-log.ts';
 import type { Command } from './decider.ts';
 import { isStreamDamaged, type CommandReply } from './messages.ts';
+import { exponentialBackoffMs } from '../platform/backoff.ts';
 import { settlesWithin } from '../platform/clock.ts';
 import { newCommandId, type CommandId, type UserId } from '../events/ids.ts';
 import { limits } from '../config/limits.ts';
@@ -89,7 +90,7 @@ export function createCommandClient(ports: CommandClientPorts): CommandClient {
 
   /** Exponential backoff with 50–100% jitter, so that senders that failed together do not retry together. */
   const backoffMs = (attempts: number, minMs: number) =>
-    Math.max(minMs, Math.min(commandBackoffMsMax, commandBackoffMsMin * 2 ** attempts)) * (0.5 + random.float() / 2);
+    Math.max(minMs, exponentialBackoffMs(attempts + 1, commandBackoffMsMin, commandBackoffMsMax)) * (0.5 + random.float() / 2);
 
   /** `first` is the first attempt, if the caller has already made it as part of a batch. */
   async function retryUntil(deadline: number, userId: UserId, request: CommandRequest, first?: Attempt): Promise<CommandReply> {

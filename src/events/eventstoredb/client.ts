@@ -14,6 +14,7 @@ import {
   type Direction,
   type ResolvedEvent,
 } from '@eventstore/db-client';
+import { exponentialBackoffMs } from '../../platform/backoff.ts';
 import { settlesWithin, type Clock } from '../../platform/clock.ts';
 import { Semaphore } from '../../platform/semaphore.ts';
 import { AppendOutcomeUnknown, LogUnavailable } from '../event-log.ts';
@@ -172,10 +173,10 @@ export function openEsdbClient(url: string, clock: Clock): EsdbClient {
    */
   async function waitUntilReadable(stream: string, revision: number): Promise<void> {
     const deadline = clock.monotonicMs() + responseTimeoutMs;
-    for (let pauseMs = 1; clock.monotonicMs() < deadline; pauseMs = Math.min(2 * pauseMs, replicationPollMsMax)) {
+    for (let polls = 1; clock.monotonicMs() < deadline; polls++) {
       const last = await readLast(readStream(stream, { backwards: true, count: 1 }));
       if ((last?.revision ?? -1) >= revision) return;
-      await clock.sleep(pauseMs);
+      await clock.sleep(exponentialBackoffMs(polls, 1, replicationPollMsMax));
     }
     throw new LogUnavailable(`EventStoreDB has not replicated an earlier append to ${stream}: check that most of its nodes are running`);
   }

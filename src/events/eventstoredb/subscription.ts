@@ -1,3 +1,4 @@
+import { exponentialBackoffMs } from '../../platform/backoff.ts';
 import type { Clock } from '../../platform/clock.ts';
 import type { Logger } from '../../platform/logger.ts';
 import { readLast } from './chunks.ts';
@@ -32,7 +33,8 @@ export interface SubscriptionOptions {
 export async function* subscribeToCommits(options: SubscriptionOptions): AsyncGenerator<readonly RecordedCommit[]> {
   const { client, clock, logger, prefix, signal, tail } = options;
   let { after } = options;
-  let backoffMs: number = backoffMsMin;
+  let failures = 0;
+  const nextPauseMs = () => exponentialBackoffMs(failures + 1, backoffMsMin, backoffMsMax);
   const assertAlive = async () => {
     const end = await tail.find();
     if (end !== undefined && end.position.commit > (after ?? -1)) throw new LogUnavailable('the subscription has stalled');
@@ -44,7 +46,7 @@ export async function* subscribeToCommits(options: SubscriptionOptions): AsyncGe
       if (!started) await assertReached(client, after);
       started = true;
       for await (const events of client.subscribeToAll(after, prefix, signal, assertAlive)) {
-        backoffMs = backoffMsMin;
+        failures = 0;
         for (const batch of assembleBatches(events, assembler)) {
           if (signal.aborted) return;
           after = batch.at(-1)?.commit ?? after;
@@ -52,14 +54,14 @@ export async function* subscribeToCommits(options: SubscriptionOptions): AsyncGe
         }
       }
       if (signal.aborted) return;
-      logger.warn({ after, pauseMs: backoffMs }, 'EventStoreDB ended a subscription; resubscribing');
+      logger.warn({ after, pauseMs: nextPauseMs() }, 'EventStoreDB ended a subscription; resubscribing');
     } catch (error) {
       if (error instanceof LogCorrupt) throw error;
       if (signal.aborted) return;
-      logger.warn({ after, pauseMs: backoffMs, error: (error as Error).message }, 'lost a subscription to EventStoreDB; resubscribing');
+      logger.warn({ after, pauseMs: nextPauseMs(), error: (error as Error).message }, 'lost a subscription to EventStoreDB; resubscribing');
     }
-    await clock.sleep(backoffMs, signal);
-    backoffMs = Math.min(2 * backoffMs, backoffMsMax);
+    await clock.sleep(nextPauseMs(), signal);
+    failures++;
   }
 }
 

@@ -1,3 +1,4 @@
+import { exponentialBackoffMs } from '../../platform/backoff.ts';
 import type { Clock } from '../../platform/clock.ts';
 import { NatsRequestFailed } from '../../platform/nats/pending-requests.ts';
 import { hasErrorCode } from './api.ts';
@@ -19,13 +20,13 @@ export interface RetryPorts {
 /** Repeats idempotent work if a server is unavailable or a conditional publish has lost a race. */
 export async function withRetries<T>({ clock, closing }: RetryPorts, work: () => Promise<T>): Promise<T> {
   let deadline: number | undefined;
-  for (let pauseMs = pauseMsMin; ; pauseMs = Math.min(2 * pauseMs, pauseMsMax)) {
+  for (let attempt = 1; ; attempt++) {
     try {
       return await work();
     } catch (error) {
       deadline ??= clock.monotonicMs() + retryTimeoutMs;
       if (!isTransient(error) || closing?.aborted || clock.monotonicMs() > deadline) throw error;
-      await clock.sleep(pauseMs, closing);
+      await clock.sleep(exponentialBackoffMs(attempt, pauseMsMin, pauseMsMax), closing);
     }
   }
 }

@@ -1,5 +1,6 @@
 import type { Readable } from 'node:stream';
 import { AwsClient } from 'aws4fetch';
+import { exponentialBackoffMs } from '../../platform/backoff.ts';
 import type { Clock } from '../../platform/clock.ts';
 import { limits } from '../../config/limits.ts';
 import type { Bucket } from '../../config/addresses/media-store.ts';
@@ -105,11 +106,12 @@ export function createS3Client({ url, accessKeyId, secretAccessKey, region }: Bu
 
     async retry(attempt) {
       const startedAt = clock.monotonicMs();
-      for (let backoffMs = backoffMsMin; ; backoffMs = Math.min(2 * backoffMs, backoffMsMax)) {
+      for (let attempts = 1; ; attempts++) {
         try {
           return await attempt();
         } catch (error) {
           if (!(error instanceof S3Failure) || !error.isTransient) throw error;
+          const backoffMs = exponentialBackoffMs(attempts, backoffMsMin, backoffMsMax);
           if (clock.monotonicMs() + backoffMs - startedAt > retryWindowMs(error)) throw error;
           await clock.sleep(backoffMs, operation?.signal);
         }

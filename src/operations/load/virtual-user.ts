@@ -1,3 +1,4 @@
+import { exponentialBackoffMs } from '../../platform/backoff.ts';
 import type { Clock } from '../../platform/clock.ts';
 import type { Random } from '../../platform/random.ts';
 import { login, mutations, type Mutation } from './documents.ts';
@@ -72,11 +73,11 @@ export class VirtualUser {
   async follow(handle: string): Promise<void> {
     const { clock, everybody } = this.run;
     const end = clock.monotonicMs() + signUpMs;
-    for (let pauseMs = retryDelayMs; ; pauseMs = Math.min(2 * pauseMs, signUpPauseMs)) {
+    for (let attempt = 1; ; attempt++) {
       const { userErrors } = await this.command('follow', { handle });
       const isPending = userErrors[0]?.code === 'user-not-found' && everybody.includes(handle);
       if (!isPending || clock.monotonicMs() > end) return;
-      await clock.sleep(pauseMs * (0.5 + this.random.float()));
+      await clock.sleep(exponentialBackoffMs(attempt, retryDelayMs, signUpPauseMs) * (0.5 + this.random.float()));
     }
   }
 

@@ -1,4 +1,5 @@
 import type { Projection } from '../projection.ts';
+import { exponentialBackoffMs } from '../../platform/backoff.ts';
 import type { Clock } from '../../platform/clock.ts';
 
 // Under load, batching a few milliseconds of commits is much cheaper than one transaction per commit. So a projection pauses after each
@@ -69,5 +70,5 @@ const retryMsMax = 500;
 
 /** `failures` is the number of consecutive failures. */
 export function retryMsAfter(failures: number): number {
-  return Math.min(retryMsMin * 2 ** failures, retryMsMax);
+  return exponentialBackoffMs(failures + 1, retryMsMin, retryMsMax);
 }

@@ -1,7 +1,7 @@
+import { exponentialBackoffMs } from '../../../platform/backoff.ts';
 import { limits } from '../../../config/limits.ts';
 import { textArray, type Database, type Queryable } from '../../../projections/postgres/database.ts';
 import { printableReason } from '../health/describe.ts';
-import { exponentialBackoffMs } from './backoff.ts';
 
 // The delivery queue, for messages that gateways send to other systems in any order.
 //
@@ -74,7 +74,7 @@ const fromNow = (ms: string): string => `now() + ${ms}::float8 * interval '1 ms'
 export function createDeliveryQueue<Payload extends object>(database: Database, definition: QueueDefinition): DeliveryQueue<Payload> {
   const { name, table, joins = '', columns, deliverable, destination, lane, orderBy, backoffMsMax } = definition;
   const jobs = `${table} job ${joins} left join ${destinations} breaker on breaker.queue = $1 and breaker.destination = ${destination}`;
-  const backoffMs = (failures: number): number => exponentialBackoffMs(failures, backoffMsMax);
+  const backoffMs = (failures: number): number => exponentialBackoffMs(failures, limits.deliveryBackoffMsMin, backoffMsMax);
 
   async function remove(db: Queryable, { id }: Lease): Promise<void> {
     await db.query({ name: `remove-${name}`, text: `delete from ${table} where id = $1`, values: [id] });

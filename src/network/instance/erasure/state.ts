@@ -1,3 +1,4 @@
+import { exponentialBackoffMs } from '../../../platform/backoff.ts';
 import { limits } from '../../../config/limits.ts';
 import type { EventLog } from '../../../events/event-log.ts';
 import { erasureStreams, type ErasureCompleted, type ErasureFailed, type ErasureStarted } from './events.ts';
@@ -53,5 +54,5 @@ export function dueAt({ schedule: { intervalMs, graceMs, setAt }, completed }: E
 export function nextRunAt(state: ErasureState, now: number): number | null {
   const [due, { unfinished }] = [dueAt(state, now), state];
   if (due === null || unfinished === undefined || isInFuture(unfinished.time, now)) return due;
-  return Math.max(due, unfinished.time + Math.min(limits.erasureBackoffMsMax, limits.erasureBackoffMsMin * 2 ** (unfinished.attempt - 1)));
+  return Math.max(due, unfinished.time + exponentialBackoffMs(unfinished.attempt, limits.erasureBackoffMsMin, limits.erasureBackoffMsMax));
 }

@@ -1,8 +1,8 @@
 import type { WebhookSettings } from '../../../config/addresses/webhook.ts';
 import { limits } from '../../../config/limits.ts';
+import { exponentialBackoffMs } from '../../../platform/backoff.ts';
 import { settlesWithin } from '../../../platform/clock.ts';
 import type { Metrics } from '../../../platform/metrics.ts';
-import { exponentialBackoffMs } from '../../instance/delivery/backoff.ts';
 import type { DependencyHealth } from '../../instance/health/health.ts';
 import { FeedError } from '../event-feed/feed-error.ts';
 import type { EventFeed } from '../event-feed/feed.ts';
@@ -54,7 +54,8 @@ export function startSender(ports: SenderPorts, settings: WebhookSettings, holde
         continue;
       }
       failures = (failures ?? 0) + 1;
-      const retryInMs = Math.max(exponentialBackoffMs(failures, limits.webhookBackoffMsMax), failure.retryAfterMs ?? 0);
+      const backoffMs = exponentialBackoffMs(failures, limits.deliveryBackoffMsMin, limits.webhookBackoffMsMax);
+      const retryInMs = Math.max(backoffMs, failure.retryAfterMs ?? 0);
       health.failed(failure.reason);
       logger.warn({ reason: failure.reason, failures, retryInMs }, 'webhook delivery failed');
       await clock.sleep(retryInMs, signal);

@@ -1,3 +1,4 @@
+import { exponentialBackoffMs } from '../../../platform/backoff.ts';
 import type { Clock } from '../../../platform/clock.ts';
 import { createLogLimiter } from '../../../platform/log-limiter.ts';
 import type { Logger } from '../../../platform/logger.ts';
@@ -35,7 +36,9 @@ export function startTrackerWorker(ports: {
   const running = new Map<string, Promise<void>>();
 
   async function consumeSource(ref: SourceRef, source: Source): Promise<void> {
-    for (let backoffMs = retryMs; !stopping.signal.aborted; backoffMs = Math.min(2 * backoffMs, retryMsMax)) {
+    let failures = 0;
+    const nextPauseMs = () => exponentialBackoffMs(failures + 1, retryMs, retryMsMax);
+    while (!stopping.signal.aborted) {
       const reading = new AbortController();
       const signal = AbortSignal.any([stopping.signal, reading.signal]);
       try {
@@ -43,16 +46,17 @@ export function startTrackerWorker(ports: {
         await writer.open();
         for await (const batch of source.read(writer.cursor, signal)) {
           if (!(await storeWithRetry(writer, batch))) return;
-          backoffMs = retryMs;
+          failures = 0;
         }
       } catch (error) {
         // The source is leased again once the database is available.
         if (stopping.signal.aborted || error instanceof DatabaseUnavailable) return;
-        logger.warn({ source: ref.name ?? ref.type, error: String(error), pause: backoffMs }, 'tracker source failed; reconnecting');
+        logger.warn({ source: ref.name ?? ref.type, error: String(error), pause: nextPauseMs() }, 'tracker source failed; reconnecting');
       } finally {
         reading.abort();
       }
-      await clock.sleep(backoffMs, stopping.signal);
+      await clock.sleep(nextPauseMs(), stopping.signal);
+      failures++;
     }
   }
 

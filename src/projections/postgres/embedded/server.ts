@@ -1,6 +1,7 @@
 import type { ChildProcess } from 'node:child_process';
 import { chmod, mkdir, readFile, rm } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
+import { exponentialBackoffMs } from '../../../platform/backoff.ts';
 import type { Clock } from '../../../platform/clock.ts';
 import type { Logger } from '../../../platform/logger.ts';
 import { exists } from '../../../platform/disk/exists.ts';
@@ -142,7 +143,7 @@ export async function startEmbeddedPostgres(options: {
 
 /** The first restart is immediate, and later ones back off exponentially. */
 function backoffMs(failures: number): number {
-  return failures === 0 ? 0 : Math.min(restartBackoffMsMin * 2 ** (failures - 1), restartBackoffMsMax);
+  return failures === 0 ? 0 : exponentialBackoffMs(failures, restartBackoffMsMin, restartBackoffMsMax);
 }
 
 /** Returns the connection settings for a server that another process runs in `directory`, or undefined if it has no cluster. */

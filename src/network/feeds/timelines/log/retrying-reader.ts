@@ -1,3 +1,4 @@
+import { exponentialBackoffMs } from '../../../../platform/backoff.ts';
 import type { Position } from '../../../../events/position.ts';
 import { limits } from '../../../../config/limits.ts';
 import { asEntry } from '../../../model/rows/entry-row.ts';
@@ -66,19 +67,19 @@ export class RetryingReader {
   async retry(action: string, work: () => Promise<void>): Promise<void> {
     const { clock, logger } = this.#ports;
     const signal = this.#closing;
-    let backoffMs: number = backoffMsMin;
+    let failures = 0;
     while (!signal.aborted) {
       const startedAt = clock.monotonicMs();
       try {
         return await work();
       } catch (error) {
         if (signal.aborted) return;
-        logger.warn({ err: error, waitMs: backoffMs }, `the live feed could not ${action}; retrying`);
+        // Reset the backoff if the work ran for a while before it failed.
+        if (clock.monotonicMs() - startedAt > backoffMsMax) failures = 0;
+        const waitMs = exponentialBackoffMs(++failures, backoffMsMin, backoffMsMax);
+        logger.warn({ err: error, waitMs }, `the live feed could not ${action}; retrying`);
+        await clock.sleep(waitMs, signal);
       }
-      // Reset the backoff if the work ran for a while before it failed.
-      if (clock.monotonicMs() - startedAt > backoffMsMax) backoffMs = backoffMsMin;
-      await clock.sleep(backoffMs, signal);
-      backoffMs = Math.min(backoffMs * 2, backoffMsMax);
     }
   }
 }
