@@ -39,9 +39,12 @@ test.each([
   ['text/html; charset=koi8-u', '\xae\xa4', 'ўє'],
   ['text/html; charset=Shift_JIS', '<meta charset=utf-8>\x93\xfa\x96\x7b', '日本'],
   ['text/html', '<meta http-equiv="Content-Type" content="text/html; charset=windows-1251">\xcc\xe8\xf0', 'Мир'],
-  ['text/html; charset=unknown', '\x93caf\xe9\x94', '“café”'],
+  ['text/html; charset="ISO-8859-1"', '\x93caf\xe9\x94', '“café”'],
+  ['text/html', `<!--${' '.repeat(2_000)}--><meta charset=latin1>caf\xe9`, 'café'],
+  ['text/html', '<meta charset=utf-16>caf\xc3\xa9', 'café'],
+  ['text/html; charset=unknown', 'caf\xc3\xa9', 'café'],
   ['text/html; charset=latin1', '\xff\xfeA\0B\0', 'AB'],
-  ['text/html', 'caf\xc3\xa9\xe2\x80', 'café'],
+  ['text/html', 'caf\xc3\xa9\xe2\x80', 'café\ufffd'],
 ])('decodes %s (%#)', (contentType, bytes, text) => {
   expect(decodeHtml(Buffer.from(bytes, 'latin1'), contentType).replace(/<.*>/, '')).toBe(text);
 });
