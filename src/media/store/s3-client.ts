@@ -5,6 +5,7 @@ import type { Clock } from '../../platform/clock.ts';
 import { limits } from '../../config/limits.ts';
 import type { Bucket } from '../../config/addresses/media-store.ts';
 import { MediaStoreUnavailable, type LongOperation } from './media-store.ts';
+import { elementText, parseXml, type XmlNode } from './s3-xml.ts';
 
 const backoffMsMin = 100;
 const backoffMsMax = 5_000;
@@ -101,7 +102,7 @@ export function createS3Client({ url, accessKeyId, secretAccessKey, region }: Bu
         cancel: () => connection.abort(),
       };
       if (ok) return response;
-      throw toS3Failure(response, await readText(response));
+      throw toS3Failure(response, parseXml(await readText(response)));
     },
 
     async retry(attempt) {
@@ -141,12 +142,7 @@ export async function readText(response: S3Response): Promise<string> {
   return Buffer.concat(chunks).toString();
 }
 
-/** Enough of an XML parser for our keys, which contain nothing that needs escaping. */
-export function elementText(element: string, xml: string): string | undefined {
-  return new RegExp(`<${element}>([^<]*)<`).exec(xml)?.[1];
-}
-
-function toS3Failure({ status, headers }: S3Response, xml: string): S3Failure {
+function toS3Failure({ status, headers }: S3Response, xml: XmlNode): S3Failure {
   const reason = elementText('Code', xml);
   const isMisdirected = status === 301 || status === 307 || reason === 'AuthorizationHeaderMalformed';
   const region = isMisdirected && (headers.get('x-amz-bucket-region') ?? elementText('Region', xml));

@@ -2,8 +2,9 @@ import { Readable } from 'node:stream';
 import type { Bucket } from '../../config/addresses/media-store.ts';
 import type { Clock } from '../../platform/clock.ts';
 import { fileExtensions, type ByteRange, type LongOperation, type OpenedFile, type StoredFile } from './media-store.ts';
-import { createS3Client, elementText, readText, S3Failure, type S3Request, type S3Response } from './s3-client.ts';
+import { createS3Client, readText, S3Failure, type S3Request, type S3Response } from './s3-client.ts';
 import { deleteObject, isRefusal, leftMarker, openS3Versions } from './s3-versions.ts';
+import { elementText, findElements, parseXml, type XmlNode } from './s3-xml.ts';
 
 /** The objects below a bucket's prefix. Keys must not need escaping. Every method can throw `S3Failure`. */
 export interface S3Objects {
@@ -53,14 +54,13 @@ export function openS3Objects(bucket: Bucket, clock: Clock, operation?: LongOper
     return Readable.from(chunks(), { objectMode: false }).once('close', () => isComplete() || response?.cancel());
   }
 
-  async function* listPages(start: string, delimiter?: string): AsyncGenerator<string> {
+  async function* listPages(start: string, delimiter?: string): AsyncGenerator<XmlNode> {
     const query = new URLSearchParams({ 'list-type': '2', 'max-keys': String(keysPerPage), ...(delimiter && { delimiter }) });
     if (prefix + start !== '') query.set('prefix', prefix + start);
     for (;;) {
-      const page = await fetchText(`?${query.toString()}`);
+      const [page] = findElements(parseXml(await fetchText(`?${query.toString()}`)), 'ListBucketResult');
       // Any other response would be mistaken for an empty bucket.
-      if (!page.includes('<ListBucketResult'))
-        throw new S3Failure(`${bucket.url} is not a bucket; add bucket=NAME to its URL`, { isTransient: false });
+      if (!page) throw new S3Failure(`${bucket.url} is not a bucket; add bucket=NAME to its URL`, { isTransient: false });
       yield page;
       const next = elementText('NextContinuationToken', page);
       if (!next) return;
@@ -98,12 +98,12 @@ export function openS3Objects(bucket: Bucket, clock: Clock, operation?: LongOper
     eraseOldVersions: (isWanted) => versions.eraseAll(isWanted),
     async *list(start = '') {
       for await (const page of listPages(start))
-        for (const entry of page.split('<Contents>').slice(1))
+        for (const entry of findElements(page, 'Contents'))
           yield { key: elementText('Key', entry)?.slice(prefix.length) ?? '', bytes: Number(elementText('Size', entry)) };
     },
     async *listFolders() {
       for await (const page of listPages('', '/'))
-        for (const entry of page.split('<CommonPrefixes>').slice(1)) yield elementText('Prefix', entry)?.slice(prefix.length, -1) ?? '';
+        for (const entry of findElements(page, 'CommonPrefixes')) yield elementText('Prefix', entry)?.slice(prefix.length, -1) ?? '';
     },
   };
 }

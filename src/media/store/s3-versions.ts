@@ -1,4 +1,5 @@
-import { elementText, readText, S3Failure, type S3Client, type S3Response } from './s3-client.ts';
+import { readText, S3Failure, type S3Client, type S3Response } from './s3-client.ts';
+import { elementText, findElements, parseXml } from './s3-xml.ts';
 
 // In a bucket with versioning, a deletion only adds a marker, and the content stays as an old version. SeaweedFS skips versions at the end
 // of a page, so a listing is repeated until it shows nothing new.
@@ -30,10 +31,11 @@ export function openS3Versions(client: S3Client, prefix: string, keysPerPage: nu
     const query = new URLSearchParams({ versions: '', ...(pageSize && { 'max-keys': String(pageSize) }) });
     if (prefix + start !== '') query.set('prefix', prefix + start);
     for (;;) {
-      const page = await client.retry(async () => readText(await client.send(`?${query.toString()}`)));
-      if (!page.includes('<ListVersionsResult')) throw new S3Failure('the server does not list versions', { isTransient: false });
-      for (const [entry, element] of page.matchAll(/<(Version|DeleteMarker)>.*?<\/\1>/gs)) {
-        const isMarker = element === 'DeleteMarker';
+      const xml = await client.retry(async () => readText(await client.send(`?${query.toString()}`)));
+      const [page] = findElements(parseXml(xml), 'ListVersionsResult');
+      if (!page) throw new S3Failure('the server does not list versions', { isTransient: false });
+      for (const entry of findElements(page, 'Version', 'DeleteMarker')) {
+        const isMarker = entry.name === 'DeleteMarker';
         if (isMarker || elementText('IsLatest', entry) === 'false')
           found.push({ key: elementText('Key', entry)!.slice(prefix.length), id: elementText('VersionId', entry) ?? 'null', isMarker });
       }
