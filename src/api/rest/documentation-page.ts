@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { html, type Html } from '../../platform/html.ts';
 import type { Endpoint } from './endpoint.ts';
 import { endpoints } from './endpoints/all.ts';
 import { mediaExample, upload } from './media.ts';
@@ -21,26 +22,28 @@ export function createDocumentationPage(site: string): { readonly html: string; 
 <h1>Starling REST API</h1>
 <p>Send request bodies as JSON or forms. Responses are JSON. Log in to get a bearer token. An <code>Idempotency-Key</code> header makes a request safe to retry.
 Errors have a <code>status</code>, a stable <code>code</code> and a <code>message</code>. For a machine-readable description, see <a href="openapi.json">the OpenAPI document</a>.</p>
-${endpoints.map((endpoint) => renderSection(endpoint, site)).join('\n')}
-${uploadSection(site)}
+${endpoints.map((endpoint) => renderSection(endpoint, site).markup).join('\n')}
+${uploadSection(site).markup}
 </html>`,
     policy: `default-src 'none'; style-src 'sha256-${createHash('sha256').update(style).digest('base64')}'; base-uri 'none'; frame-ancestors 'none'`,
   };
 }
 
-function renderSection(endpoint: Endpoint, site: string): string {
-  const { method, path, description, isList, example } = endpoint;
-  const shown = JSON.stringify(isList ? [example] : example, undefined, 2);
-  return `<h2><span>${method}</span> <code>/rest${path}</code></h2>
-<p>${escapeHtml(description)}</p>
-<pre>${escapeHtml(`${buildCurlExample(endpoint, site)}\n\n${shown}`)}</pre>`;
+function renderSection(endpoint: Endpoint, site: string): Html {
+  const { method, path, description, isList } = endpoint;
+  const response = JSON.stringify(isList ? [endpoint.example] : endpoint.example, undefined, 2);
+  const example = `${buildCurlExample(endpoint, site)}\n\n${response}`;
+  return html`<h2><span>${method}</span> <code>/rest${path}</code></h2>
+    <p>${description}</p>
+    <pre>${example}</pre>`;
 }
 
-function uploadSection(site: string): string {
+function uploadSection(site: string): Html {
   const curl = `curl ${site}/media -H "Authorization: Bearer $TOKEN" -F file=@dusk.jpg -F 'description=${mediaExample.description}'`;
-  return `<h2><span>POST</span> <code>/media</code></h2>
-<p>${escapeHtml(`${upload.description} ${upload.fields.file.description}`)}</p>
-<pre>${escapeHtml(`${curl}\n\n${JSON.stringify(mediaExample, undefined, 2)}`)}</pre>`;
+  const example = `${curl}\n\n${JSON.stringify(mediaExample, undefined, 2)}`;
+  return html`<h2><span>POST</span> <code>/media</code></h2>
+    <p>${upload.description} ${upload.fields.file.description}</p>
+    <pre>${example}</pre>`;
 }
 
 function buildCurlExample({ method, path, requiresLogin, input = {} }: Endpoint, site: string): string {
@@ -51,8 +54,4 @@ function buildCurlExample({ method, path, requiresLogin, input = {} }: Endpoint,
   const methodOption = method === 'GET' ? (data === '' ? '' : ' -G') : ` -X ${method}`;
   const token = requiresLogin ? ' -H "Authorization: Bearer $TOKEN"' : '';
   return `curl${methodOption} ${site}/rest${path.replaceAll(/:\w+/g, 'ada')}${token}${data}`;
-}
-
-function escapeHtml(text: string): string {
-  return text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
 }
