@@ -50,5 +50,5 @@ async function readLines(request: IncomingMessage): Promise<string> {
     throw badUserInput(`A request can have at most ${limits.migrationBytesMax} bytes. Send the other rows in further requests.`);
   });
   if (!isUtf8(body)) throw badUserInput('The body must be uncompressed UTF-8.');
-  return body.toString();
+  return new TextDecoder().decode(body);
 }

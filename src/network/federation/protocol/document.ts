@@ -14,7 +14,7 @@ export const activityMediaType = 'application/activity+json';
 
 /** Returns undefined unless the body is a JSON object within the nesting limit. */
 export function parseDocument(body: Buffer): Document | undefined {
-  const text = body.toString().replace(/^\ufeff/, '');
+  const text = new TextDecoder().decode(body);
   return isTooDeep(text) ? undefined : parseRecord(text);
 }
 

@@ -19,7 +19,7 @@ import { parseLines } from './rows/parse.ts';
  */
 export async function migrateLines(context: Context, text: string, options: MigrationOptions): Promise<MigrationResult> {
   requireServerKey(context);
-  const lines = text.replace(/^\uFEFF/, '').split('\n');
+  const lines = text.split('\n');
   if (lines.filter((line) => line.trim() !== '').length > limits.migrationRowsMax)
     throw badUserInput(`A request can have at most ${limits.migrationRowsMax} rows. Send the others in further requests.`);
   const now = context.services.clock.now();
