@@ -80,7 +80,7 @@ test('finds an address whose domain delegates through host-meta', async () => {
   expect((await lookUpAddress(client, handle)).uri).toBe(uri);
 });
 
-const alternate = '</other>; rel="next", </named>; type="application/activity+json"; rel="alternate"';
+const alternate = '</other>; rel="next", </font>; rel=preload; crossorigin, </named>; type="application/activity+json"; rel="alternate"';
 
 test.for<[string, Record<string, string>, string]>([
   [

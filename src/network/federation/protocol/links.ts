@@ -14,7 +14,10 @@ export function readLinkTags(markup: string): Link[] {
   return links;
 }
 
-/** The links of a `Link` header, with their parameters and `href`. */
+/**
+ * The links of a `Link` header, with their parameters and `href`. The package `http-link-header` loses the link after a parameter without
+ * a value, and needs quadratic time and memory for a long `rel`.
+ */
 export function readLinkHeader(header: string): Link[] {
   return [...header.matchAll(/<([^<>]*)>([^<]{0,500})/g)].slice(0, linksMax).map(([, href, parameters]) => {
     const pairs = [...parameters!.matchAll(/;\s*(\w+)\s*=\s*(?:"((?:[^"\\]|\\.)*)"|([^\s;,]+))/g)];
