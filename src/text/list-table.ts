@@ -105,14 +105,6 @@ function findDelimiter(text: string, csv: CsvParser, isHeader: (row: readonly st
   return delimiters[scores.indexOf(Math.max(...scores))]!;
 }
 
-/** Decodes UTF-8, or the UTF-16 of Excel's "Unicode Text". */
-export function decodeList(bytes: Uint8Array): string {
-  const [first, second] = bytes;
-  const isLittleEndian = (first === 0xff && second === 0xfe) || (first !== 0 && second === 0);
-  const isBigEndian = (first === 0xfe && second === 0xff) || first === 0;
-  return new TextDecoder(isLittleEndian ? 'utf-16le' : isBigEndian ? 'utf-16be' : 'utf-8').decode(bytes);
-}
-
 /** Explains `ListTable.unclear` to an operator. */
 export function describeUnclear(column: string): string {
   return `the column ${JSON.stringify(column)} may mark this row as private or deleted, but its meaning is unclear: remove such rows, and then the column`;

@@ -97,7 +97,7 @@ export const spec: CommandSpec = {
   environment: [...serverSettings, 'media'],
   notes: [
     `A ZIP file can be up to ${limits.importZipBytesMax / 1024 ** 3} GiB.`,
-    'Tables can be CSV, TSV or JSON, in UTF-8 or UTF-16, and optionally gzipped. docs/running/import-tables.md describes the formats.',
+    'Tables can be CSV, TSV or JSON, in UTF-8 or in UTF-16 with a byte order mark, and optionally gzipped. docs/running/import-tables.md describes the formats.',
     'Rows that a column such as "is_private" or "deleted_at" marks are skipped, and an unknown status stops the import. The summary names every column that is ignored.',
     'Numeric user ids become handles: 1117 becomes u1117. Posts without an author are assigned at random to the accounts that the follows table created, favoring those with many followers.',
     'Images are saved to the media store of the running server. If Starling is not running, set STARLING_MEDIA as you do for "starling start".',

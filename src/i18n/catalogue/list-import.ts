@@ -57,6 +57,14 @@ export const listImportTexts = {
     ja: '列「{column}」は {line} 行目が非公開または削除済みであることを示している可能性があります。該当する行を削除してから、その列を削除してください。',
     ar: 'قد يشير العمود «{column}» إلى أن السطر {line} خاص أو محذوف. احذف هذه الصفوف ثم احذف العمود.',
   },
+  'listImport.notUtf8': {
+    en: 'This file is not UTF-8 text. Save it again as “CSV UTF-8”.',
+    de: 'Diese Datei ist kein UTF-8-Text. Speichere sie erneut als „CSV UTF-8“.',
+    es: 'Este archivo no es texto UTF-8. Guárdalo de nuevo como «CSV UTF-8».',
+    fr: 'Ce fichier n’est pas du texte UTF-8. Enregistre-le à nouveau au format « CSV UTF-8 ».',
+    ja: 'このファイルは UTF-8 のテキストではありません。「CSV UTF-8」形式で保存し直してください。',
+    ar: 'هذا الملف ليس نصًا بترميز UTF-8. احفظه مرة أخرى بتنسيق «CSV UTF-8».',
+  },
   'listImport.counts': {
     en: 'Accounts imported: {done} of {total}',
     de: 'Importierte Konten: {done} von {total}',

@@ -2,8 +2,8 @@ import { createReadStream } from 'node:fs';
 import { readdir, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
+import { toImportError } from '../text/import-file-error.ts';
 import { findImage } from '../images/files.ts';
-import { toImportError } from '../text/lines.ts';
 import { type Folder, isSystemFile } from './folder.ts';
 import { openZip } from './zip.ts';
 

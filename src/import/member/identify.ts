@@ -9,7 +9,7 @@ import { findArchives } from '../folders/find-archives.ts';
 import { openFolder } from '../folders/open-folder.ts';
 import type { ReaderInput } from './protocol.ts';
 import { readAccountList } from '../../text/account-list.ts';
-import { decodeList } from '../../text/list-table.ts';
+import { encodingOf } from '../../text/decoder.ts';
 import { csvParser } from '../text/rows.ts';
 
 /** Enough for a header below a few titles. The bytes are read as they are, so that a compressed list is not accepted. */
@@ -26,7 +26,8 @@ export async function identifyUpload(
 ): Promise<ImportFiles> {
   const root = await openFolder(path, signal);
   if (root === undefined) {
-    const beginning = decodeList(await buffer(createReadStream(path, { end: beginningBytes - 1 })));
+    const bytes = await buffer(createReadStream(path, { end: beginningBytes - 1 }));
+    const beginning = new TextDecoder(encodingOf(bytes)).decode(bytes);
     if (readAccountList(beginning, csvParser).kind !== 'follows') throw new ImportStopped('unrecognized');
     if ((await stat(path)).size > limits.ownImportListBytesMax) throw new ImportStopped('too-complex');
     return { follows: path, server: server ?? host };

@@ -2,6 +2,7 @@ import { open, stat } from 'node:fs/promises';
 import { pipeline } from 'node:stream';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { createGunzip } from 'node:zlib';
+import { encodingAdvice } from '../../text/decoder.ts';
 import { ImportFileError } from './import-file-error.ts';
 import type { InputFile } from './input-file.ts';
 
@@ -12,6 +13,7 @@ const pieceBytes = 8 * 1024;
 
 const gzip = Buffer.from([0x1f, 0x8b]);
 const markup = 'is HTML or XML, not plain text: save its rows as CSV';
+const unmarked = `is not text, or is UTF-16 without a byte order mark: ${encodingAdvice}`;
 /** Signatures of formats that are often mistaken for text, with the error message for each. */
 const unsupportedFormats: readonly (readonly [beginning: string, at: number, what: string])[] = [
   // .xlsx, .ods and .numbers are ZIP archives.
@@ -27,6 +29,8 @@ const unsupportedFormats: readonly (readonly [beginning: string, at: number, wha
   ['<!DOCTYPE', 0, markup],
   ['<!doctype', 0, markup],
   ['{\\rtf', 0, 'is rich text (RTF): save it as plain text, in UTF-8'],
+  ['\0', 0, unmarked],
+  ['\0', 1, unmarked],
 ];
 
 /**

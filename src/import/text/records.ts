@@ -1,11 +1,9 @@
 import { Tokenizer, TokenizerError, TokenParser } from '@streamparser/json';
 import { isRecord } from '../../platform/json.ts';
 import { limits } from '../../config/limits.ts';
-import { readBytes } from './bytes.ts';
-import { toUtf8 } from './encoding.ts';
+import { countLineFeeds, readDecoded } from './decode.ts';
 import { ImportFileError } from './import-file-error.ts';
 import type { InputFile } from './input-file.ts';
-import { toImportError } from './lines.ts';
 
 export type JsonRecord = Readonly<Record<string, unknown>>;
 
@@ -19,7 +17,7 @@ export interface RecordBatch {
 export type RecordPath = '$' | '$.*' | '$.orderedItems.*';
 
 /** The prefix of JSON that is wrapped in a script, such as `window.YTD.tweets.part0 = `. */
-const assignment = /^(?:(?:var|let|const)\s+)?[\w$.]+\s*=\s*(?=[[{])/;
+const assignment = /^\s*(?:(?:var|let|const)\s+)?[\w$.]+\s*=\s*(?=[[{])/;
 
 /** Detects the record path from the start of a file. Returns undefined if the file is not JSON. */
 export function detectRecordPath(beginning: string): RecordPath | undefined {
@@ -41,46 +39,14 @@ class LongIdTokenizer extends Tokenizer {
  * @throws {ImportFileError}
  */
 export async function* readRecords(file: InputFile, path: RecordPath): AsyncGenerator<RecordBatch> {
-  const parser = createParser(path);
-  let line = 1;
-  let read = 0;
-  let json: Buffer = Buffer.alloc(0);
-  try {
-    for await (const block of toUtf8(readBytes(file))) {
-      json = withoutBoms(read === 0 ? withoutAssignment(block) : block);
-      line += countLines(block.subarray(0, block.length - json.length));
-      const { records, ends } = parser.parse(json, read);
-      const [firstLine, before, text] = [line, read, json];
-      if (records.length > 0) yield { records, lineOf: (record) => firstLine + countLines(text.subarray(0, ends[record]! - before)) };
-      line += countLines(json);
-      read += json.length;
-      if (read - parser.lastEnd > limits.importRecordBytesMax) {
-        const message = `this JSON is not a list of posts or users: no record ends within ${limits.importRecordBytesMax} bytes`;
-        throw new ImportFileError(file, line, message);
-      }
-    }
-    parser.end();
-  } catch (cause) {
-    // Parser errors have no code.
-    if ((cause as NodeJS.ErrnoException).code !== undefined) throw toImportError(file, line, cause);
-    const damagedLine = line + countLines(json.subarray(0, Math.max(0, parser.at - read)));
-    throw new ImportFileError(
-      file,
-      damagedLine,
-      'the JSON is damaged here: the file may be truncated, or concatenated from several files',
-      { cause },
-    );
-  }
-}
-
-function createParser(path: RecordPath) {
   // Accept any number of top-level records, separated by whitespace.
   const separator = path === '$' ? { separator: '' } : {};
   const tokenizer = new LongIdTokenizer(separator);
   const parser = new TokenParser({ paths: [path], keepStack: false, ...separator });
-  let found: { records: JsonRecord[]; ends: number[] };
-  let at = 0;
-  let lastEnd = 0;
+  const found: { record: JsonRecord; end: number }[] = [];
+  // The tokenizer gives positions as offsets in UTF-8. These are of the current piece, the last token and the end of the last record.
+  let [start, at, lastEnd] = [0, 0, 0];
+  let lineAt = (_offset: number) => 1;
   tokenizer.onToken = (token) => {
     if (parser.isEnded) throw new TokenizerError('unexpected JSON after the array');
     at = token.offset;
@@ -90,54 +56,38 @@ function createParser(path: RecordPath) {
     lastEnd = at;
     // A collection may list an object by its id alone.
     const record = path === '$.orderedItems.*' && typeof value === 'string' ? { id: value } : value;
-    if (!isRecord(record)) return;
-    found.records.push(record);
-    found.ends.push(at);
+    if (isRecord(record)) found.push({ record, end: at });
   };
-  return {
-    /** `at` is the byte offset of the last token, and `lastEnd` that of the end of the last record. */
-    get at() {
-      return at;
-    },
-    get lastEnd() {
-      return parser.isEnded ? Infinity : lastEnd;
-    },
-    /** Returns the records that end in this chunk, with their end offsets. */
-    parse(json: Buffer, chunkOffset: number): typeof found {
-      found = { records: [], ends: [] };
+  try {
+    for await (const { firstLine, text } of readDecoded(file)) {
+      // Concatenated files contain further byte order marks.
+      const json = text.replaceAll(/^\uFEFF+/gm, '');
+      const [bytes, before] = [Buffer.from(start === 0 ? withoutAssignment(json) : json), start];
+      const lineInPiece = (offset: number) => firstLine + countLineFeeds(bytes.toString('utf8', 0, offset - before));
+      lineAt = lineInPiece;
       try {
-        tokenizer.write(json);
+        tokenizer.write(bytes);
       } catch (cause) {
         // A script may have a semicolon after the array.
-        if (!parser.isEnded || !isEndOfScript(json.subarray(Math.max(0, at + 1 - chunkOffset)))) throw cause;
+        if (!parser.isEnded || /[^\s;]/.test(bytes.toString('utf8', at + 1 - before))) throw cause;
       }
-      return found;
-    },
-    end(): void {
-      if (!parser.isEnded) parser.end();
-    },
-  };
+      start += bytes.length;
+      const batch = found.splice(0);
+      if (batch.length > 0) yield { records: batch.map(({ record }) => record), lineOf: (record) => lineInPiece(batch[record]!.end) };
+      if (!parser.isEnded && start - lastEnd > limits.importRecordBytesMax) {
+        const message = `this JSON is not a list of posts or users: no record ends within ${limits.importRecordBytesMax} bytes`;
+        throw new ImportFileError(file, lineAt(start), message);
+      }
+    }
+    at = start;
+    if (!parser.isEnded) parser.end();
+  } catch (cause) {
+    // Parser errors have no code.
+    if ((cause as NodeJS.ErrnoException).code !== undefined) throw cause;
+    const message = 'the JSON is damaged here: the file may be truncated, or concatenated from several files';
+    throw new ImportFileError(file, lineAt(at), message, { cause });
+  }
 }
 
-const isEndOfScript = (rest: Buffer): boolean => ['', ';'].includes(rest.toString('latin1').trim());
-
-function withoutAssignment(block: Buffer): Buffer {
-  const beginning = block.toString('latin1', 0, 256).replace(/^\u00ef\u00bb\u00bf/, '');
-  const json = beginning.trimStart().replace(assignment, '');
-  return block.subarray(Math.min(256, block.length) - json.length);
-}
-
-const byteOrderMark = Buffer.from('\uFEFF');
-
-/** Blanks out the byte order marks of concatenated files. */
-function withoutBoms(json: Buffer): Buffer {
-  for (let at = json.indexOf(byteOrderMark); at >= 0; at = json.indexOf(byteOrderMark, at + 1))
-    if (at === 0 || json[at - 1] === 10) json.fill(' ', at, at + 3);
-  return json;
-}
-
-function countLines(bytes: Buffer): number {
-  let lines = 0;
-  for (let at = bytes.indexOf(10); at >= 0; at = bytes.indexOf(10, at + 1)) lines++;
-  return lines;
-}
+/** Keeps the line breaks, so that the line numbers stay right. */
+const withoutAssignment = (script: string): string => script.replace(assignment, (prefix) => prefix.replaceAll(/\S/g, ''));

@@ -1,5 +1,6 @@
 import Papa from 'papaparse';
 import { limits } from '../../config/limits.ts';
+import { countLineFeeds } from './decode.ts';
 import { ImportFileError } from './import-file-error.ts';
 import type { InputFile } from './input-file.ts';
 import { readText } from './lines.ts';
@@ -26,23 +27,27 @@ export const quotingAdvice =
 
 /** @throws {ImportFileError} */
 export async function* readCells(file: InputFile, separator: string): AsyncGenerator<RowBatch> {
+  // Papa Parse's own streams use this parser too, but they buffer an unclosed cell without limit, and its Node.js stream drops errors.
+  const parser = new Papa.Parser({ delimiter: separator, newline: '\n' });
   let rest = '';
   let restLine = 1;
   for await (const { firstLine, text } of readText(file)) {
-    const line = rest === '' ? firstLine : restLine;
-    const block = `${rest}${text}\n`;
-    const end = endOfRows(block, separator);
-    rest = block.slice(end);
-    if (rest !== '') restLine = line + lineEnds(block.slice(0, end));
-    if (rest.length > limits.importLineBytesMax) throw unclosed(file, restLine);
-    if (end > 0) yield parseBatch(file, separator, line, block.slice(0, end - 1));
+    const block = separator === ' ' ? collapseSpaces(`${rest}${text}\n`) : `${rest}${text}\n`;
+    // The last argument leaves an incomplete row unparsed.
+    const { data: rows, errors, meta } = parser.parse(block, 0, true) as Papa.ParseResult<Row>;
+    const lineOf = lineFinder(rows, rest === '' ? firstLine : restLine);
+    if (errors[0]) throw new ImportFileError(file, lineOf(errors[0].row ?? 0), `unbalanced quotation marks: ${quotingAdvice}`);
+    rest = block.slice(meta.cursor);
+    if (rest !== '') restLine = lineOf(rows.length);
+    if (rest.length > limits.importLineBytesMax) break;
+    if (rows.length > 0) yield { rows, lineOf };
   }
-  if (rest !== '') throw unclosed(file, restLine);
+  if (rest !== '') throw new ImportFileError(file, restLine, `a quoted cell starts here but is never closed: ${quotingAdvice}`);
 }
 
 /** Parses enough rows to see the titles, the header and some data. Syntax errors are ignored. */
 export function firstRows(text: string, separator: string): readonly Row[] {
-  const commentLines = lineEnds(/^(?:[#%].*\n)*/.exec(text)![0]);
+  const commentLines = countLineFeeds(/^(?:[#%].*\n)*/.exec(text)![0]);
   return Papa.parse<string[]>(separator === ' ' ? collapseSpaces(text) : text, {
     delimiter: separator,
     newline: '\n',
@@ -50,46 +55,23 @@ export function firstRows(text: string, separator: string): readonly Row[] {
   }).data;
 }
 
-/** Collapses the spaces that align columns, except inside quoted cells. */
+/** Collapses the spaces that align columns, except inside quoted cells, of which the last may still be open. */
 function collapseSpaces(text: string): string {
   if (!/ {2}|^ | $/m.test(text)) return text;
-  return text.replace(/"[^"]*"|(^ +| +$)|( {2,})/gm, (found, edge?: string, gap?: string) => (edge ? '' : gap ? ' ' : found));
+  return text.replace(/(?<!\S)"[^"]*(?:""[^"]*)*"?|(^ +| +$)|( {2,})/gm, (found, edge?: string, gap?: string) =>
+    edge ? '' : gap ? ' ' : found,
+  );
 }
 
 export function isBlank(row: Row): boolean {
   return row.every((cell) => cell.trim() === '');
 }
 
-function parseBatch(file: InputFile, separator: string, firstLine: number, block: string): RowBatch {
-  const text = separator === ' ' ? collapseSpaces(block) : block;
-  // Fast path for text without quotation marks. It halves the time to read a follows file.
-  if (!text.includes('"')) return { rows: text.split('\n').map((line) => line.split(separator)), lineOf: (row) => firstLine + row };
-  const { data: rows, errors } = Papa.parse<string[]>(text, { delimiter: separator, newline: '\n' });
+/** Counts lines only on demand, because most batches need no line number. */
+function lineFinder(rows: readonly Row[], firstLine: number): RowBatch['lineOf'] {
   const lines = [firstLine];
-  const lineOf = (row: number): number => {
-    for (const cells of rows.slice(lines.length - 1, row)) lines.push(lines.at(-1)! + 1 + lineEnds(cells.join('')));
+  return (row) => {
+    for (const cells of rows.slice(lines.length - 1, row)) lines.push(lines.at(-1)! + 1 + countLineFeeds(cells.join('')));
     return lines[row] ?? lines.at(-1)!;
   };
-  const [error] = errors;
-  if (error === undefined) return { rows, lineOf };
-  throw new ImportFileError(file, lineOf(error.row ?? 0), `unbalanced quotation marks: ${quotingAdvice}`);
-}
-
-/** Returns the offset after the last line break that is outside a quoted cell. A mark within a cell, as in 27", opens none. */
-function endOfRows(block: string, separator: string): number {
-  if (!block.includes('"')) return block.length;
-  const breakOrQuotedCell = new RegExp(`\n|"(?<=(?:^|[\n${separator}])")[^"]*(?:""[^"]*)*"?`, 'g');
-  let end = 0;
-  for (const { 0: found, index } of block.matchAll(breakOrQuotedCell)) if (found === '\n') end = index + 1;
-  return end;
-}
-
-function unclosed(file: InputFile, line: number): ImportFileError {
-  return new ImportFileError(file, line, `a quoted cell starts here but is never closed: ${quotingAdvice}`);
-}
-
-function lineEnds(text: string): number {
-  let found = 0;
-  for (let at = text.indexOf('\n'); at >= 0; at = text.indexOf('\n', at + 1)) found++;
-  return found;
 }

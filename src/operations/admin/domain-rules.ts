@@ -9,7 +9,8 @@ import { severities } from '../../text/domain-rule.ts';
 import type { OperationContext } from '../runtime/context.ts';
 import { OperationFailed } from '../runtime/operation-failed.ts';
 import { asOperator, toOperationError } from './as-operator.ts';
-import { decodeList, describeUnclear } from '../../text/list-table.ts';
+import { decodeFile, encodingAdvice } from '../../text/decoder.ts';
+import { describeUnclear } from '../../text/list-table.ts';
 
 const listBytesMax = 32 * 1024 * 1024;
 
@@ -66,9 +67,15 @@ export const importDomainRulesOperation = defineOperation(
 );
 
 async function readList(file: string): Promise<string> {
+  const text = decodeFile(await readListBytes(file));
+  if (text === undefined) throw new OperationFailed('BAD_FILE', `${file} is not UTF-8: ${encodingAdvice}`);
+  return text;
+}
+
+async function readListBytes(file: string): Promise<Buffer> {
   try {
     const found = await stat(file);
-    if (found.isFile() && found.size <= listBytesMax) return decodeList(await readFile(file));
+    if (found.isFile() && found.size <= listBytesMax) return await readFile(file);
   } catch (error) {
     throw new OperationFailed('BAD_FILE', `the server cannot read the list: ${(error as Error).message}`);
   }

@@ -66,16 +66,11 @@ describe('readLines', () => {
     }
   });
 
-  it('reads UTF-16 in both byte orders, with and without a byte-order mark', async () => {
+  it('reads UTF-16 in both byte orders', async () => {
     const lines = Array.from({ length: 30_000 }, (_, index) => `${index} é🙂`);
-    const little = Buffer.from(lines.join('\r\n'), 'utf16le');
+    const little = Buffer.from(`\uFEFF${lines.join('\r\n')}`, 'utf16le');
     const big = Buffer.from(little).swap16();
-    for (const bytes of [
-      little,
-      big,
-      Buffer.concat([Buffer.from([0xff, 0xfe]), little]),
-      Buffer.concat([Buffer.from([0xfe, 0xff]), big]),
-    ]) {
+    for (const bytes of [little, big]) {
       expect(await linesOf(await fileOf(bytes))).toEqual(lines);
       expect(await linesOf(await fileOf(gzipSync(bytes)))).toEqual(lines);
     }
@@ -87,6 +82,15 @@ describe('readLines', () => {
   it('reports the first line in a legacy code page, with a hint', async () => {
     const path = await fileOf(Buffer.from('one\ntwo\ncaf\u00e9\nfour\n', 'latin1'));
     await expect(linesOf(path)).rejects.toThrow(/file:3: not UTF-8, and probably a legacy code page: save the file again as UTF-8/);
+  });
+
+  it.each(['\n', '\r\n', '\r'])('names that line in a later block too, if lines end with %j', async (end) => {
+    // With these lengths, some block begins within a character.
+    for (const count of [9_000, 10_000, 11_000, 12_000]) {
+      const path = await fileOf(Buffer.concat([Buffer.from(`日本語${end}`.repeat(count)), Buffer.from(`café${end}é${end}`, 'latin1')]));
+      await expect(linesOf(path)).rejects.toThrow(`file:${count + 1}: not UTF-8`);
+    }
+    await expect(linesOf(await fileOf(Buffer.from(`one${end}café`, 'latin1')))).rejects.toThrow('file:2: not UTF-8');
   });
 
   it('rejects a workbook, with a hint', async () => {

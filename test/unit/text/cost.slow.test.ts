@@ -52,7 +52,7 @@ const others: Readonly<Record<string, unknown[]>> = {
   findFirstRow: [() => false],
 };
 
-const takesNoText = ['decodeList', 'formatMinute'];
+const takesNoText = ['decodeFile', 'encodingOf', 'formatMinute'];
 const files = readdirSync('src/text');
 const modules = await Promise.all(files.map((file) => import(`../../../src/text/${file.replace('.ts', '')}.ts`)));
 const functions = [...modules, { describeDevice, findFirstRow, htmlToText, parseEndpoint, toPattern }]

@@ -18,8 +18,8 @@ test.each([
   ['https://example.org/@ada/1', []],
   ['', []],
 ])('reads the account list %j', async (text, accounts) => {
-  for (const encoding of ['utf8', 'utf16le'] as const)
-    expect(toAccountInputs(await readListFile(new Blob([Buffer.from(text, encoding)])))).toEqual(accounts);
+  for (const bytes of [Buffer.from(text), Buffer.from(`\uFEFF${text}`, 'utf16le')])
+    expect(toAccountInputs((await readListFile(new Blob([bytes])))!)).toEqual(accounts);
 });
 
 test('guesses the kind of a list only from a familiar name', () => {

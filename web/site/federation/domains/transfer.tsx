@@ -8,7 +8,7 @@ import { Form } from '../../../ui/form.tsx';
 import { showToast } from '../../../ui/toast.tsx';
 import { ChangeDialog, type ChangeProps } from './change-dialog.tsx';
 import { SeverityField } from './severity.tsx';
-import { decodeList } from '../../../../src/text/list-table.ts';
+import { decodeFile } from '../../../../src/text/decoder.ts';
 
 const revokeDelayMs = 60_000;
 const skippedShownMax = 20;
@@ -21,7 +21,9 @@ export function ImportRules({ onChange }: Pick<ChangeProps, 'onChange'>) {
     const bytes = await picker.current!.files?.[0]?.arrayBuffer();
     // Otherwise, choosing the same file again would fire no event.
     picker.current!.value = '';
-    const found = readDomainList(decodeList(new Uint8Array(bytes ?? [])), Papa);
+    const text = decodeFile(new Uint8Array(bytes ?? []));
+    if (text === undefined) return showToast(t('listImport.notUtf8'));
+    const found = readDomainList(text, Papa);
     if (found.unclear) showToast(t('listImport.unclearColumn', found.unclear));
     else if (found.rules.length > 0) setList(found);
     else showToast(t('domains.emptyFile'));

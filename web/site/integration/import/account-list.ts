@@ -1,13 +1,15 @@
 import { addressPattern, readAccountList, type AccountList } from '../../../../src/text/account-list.ts';
-import { decodeList } from '../../../../src/text/list-table.ts';
+import { decodeFile } from '../../../../src/text/decoder.ts';
 import type { AccountListKind, ListedAccountInput } from './operations.generated.ts';
 
 /** Longer than any address. */
 const addressLengthMax = 400;
 
-export async function readListFile(file: Blob): Promise<AccountList> {
+/** Returns undefined if the file has an unsupported encoding. */
+export async function readListFile(file: Blob): Promise<AccountList | undefined> {
   const [{ default: Papa }, bytes] = await Promise.all([import('papaparse'), file.arrayBuffer()]);
-  return readAccountList(decodeList(new Uint8Array(bytes)), Papa);
+  const text = decodeFile(new Uint8Array(bytes));
+  return text === undefined ? undefined : readAccountList(text, Papa);
 }
 
 /** The server reports the invalid addresses. The result is empty if there is no valid one at all. */

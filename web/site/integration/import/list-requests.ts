@@ -28,6 +28,7 @@ export async function clearListImport(): Promise<void> {
 /** A list joins a running import, and replaces the report of a finished one. */
 export async function importList(file: File, kind: AccountListKind): Promise<void> {
   const list = await readListFile(file);
+  if (list === undefined) throw new Error(t('listImport.notUtf8'));
   if (list.unclear) throw new Error(t('listImport.unclearColumn', list.unclear));
   const accounts = toAccountInputs(list);
   if (accounts.length === 0) throw new Error(t('listImport.noAddresses'));
