@@ -63,7 +63,7 @@ const stores = [
 const files = [
   [
     '`log/`',
-    'The embedded event log: the LMDB file `log.mdb` and its write-ahead `journal`. Both are needed. `mutex.mdb` and the `*-lock` files coordinate processes, and hold no data. A `draft-*` folder is the temporary copy that an erasure writes.',
+    'The embedded event log: the LMDB file `log.mdb` and its write-ahead `journal`. Both are needed. `log.mdb-lock` holds no data. A `draft-*` folder is the temporary copy that an erasure writes.',
   ],
   ['`postgres/`', 'The embedded PostgreSQL, unless you set `DATABASE_URL`'],
   ['`media/`', 'The media store, unless you set `STARLING_MEDIA`'],

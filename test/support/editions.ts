@@ -54,7 +54,7 @@ export async function rewrite(log: EventLog): Promise<void> {
 }
 
 /** The contents of the embedded log's directory when it has no draft. */
-export const logFiles = ['journal', 'log.mdb', 'log.mdb-lock', 'mutex.mdb', 'mutex.mdb-lock'];
+export const logFiles = ['journal', 'log.mdb', 'log.mdb-lock'];
 
 /** Lists the deleted files of a directory that this process still has open or mapped. Linux only. */
 export async function deletedFilesInUse(directory: string): Promise<string[]> {

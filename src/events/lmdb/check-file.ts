@@ -1,4 +1,4 @@
-import { closeSync, fstatSync, openSync, statSync } from 'node:fs';
+import { fstatSync, statSync } from 'node:fs';
 import { LogCorrupt } from '../event-log.ts';
 import { unlessDamaged } from './damage.ts';
 import { NumberSet } from './number-set.ts';
@@ -60,17 +60,5 @@ export function assertPagesAllocated(snapshot: Snapshot): void {
     if (table.depth > 0) assertInUse(table.root, meta.main.root);
     for (const branch of walk(snapshot, table, { heightMin: 2, onDamage: () => {} }))
       for (let index = 0; index < branch.count; index += 1) assertInUse(branch.child(index), branch.number);
-  }
-}
-
-/** Returns whether this is an intact LMDB file to which nothing has been written. */
-export function isBlankLmdbFile(path: string): boolean {
-  if (isMissingOrEmpty(path)) return false;
-  const fd = openSync(path, 'r');
-  try {
-    const [meta] = unlessDamaged(() => readMetas(fd)) ?? [];
-    return meta?.transaction === 0 && meta.lastPage === 1 && fstatSync(fd).size >= 2 * meta.pageBytes;
-  } finally {
-    closeSync(fd);
   }
 }

@@ -15,7 +15,12 @@ interface RootClass {
   readonly prototype: RootDatabase;
 }
 
-/** Opens an LMDB file for writing, synchronously. */
+/**
+ * Opens an LMDB file for writing, synchronously. No other process may be writing it, which the lock of the data directory ensures.
+ *
+ * Readers must not use LMDB either. When lmdb 3.5 opens a file, it copies the id of the latest transaction to the shared lock table. If
+ * another process commits in between, the table goes back in time, and the next commit overwrites that one (ITS#9496).
+ */
 export function openEnvironment(path: string): RootDatabase {
   // Without `overlappingSync: false` a write resolves when it is visible, which is before it is on disk.
   const options = { path, noSubdir: true, overlappingSync: false, eventTurnBatching: false, maxDbs: 4, isRoot: true };

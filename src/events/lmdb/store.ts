@@ -9,7 +9,6 @@ import { syncPath } from '../../platform/disk/sync-path.ts';
 import { assertFreeSpace, isFull, toOpenError, toWriteError } from './failures.ts';
 import { assertNotTruncated, checkWritePath, isMissingOrEmpty } from './check-file.ts';
 import type { LogDescriptor } from '../log-descriptor.ts';
-import { openCommitMutex, type CommitMutex } from './commit-mutex.ts';
 import { unlessDamaged, withRemedy } from './damage.ts';
 import { lockFileOf, openEnvironment } from './environment.ts';
 import { commitKey, encodeHead, type EncodedCommit } from './format.ts';
@@ -68,7 +67,6 @@ export interface LmdbStore extends CommitStore {
 export async function openLmdbStore(options: LmdbStoreOptions): Promise<LmdbStore> {
   const { directory, path } = options;
   let env: RootDatabase | undefined;
-  let mutex: CommitMutex | undefined;
   let file: LogFile | undefined;
   try {
     createPrivateFile(path, directory);
@@ -77,32 +75,19 @@ export async function openLmdbStore(options: LmdbStoreOptions): Promise<LmdbStor
     createPrivateFile(lockFileOf(path), directory);
     // Check that the files are writable, because LMDB would crash otherwise.
     for (const each of [path, lockFileOf(path)]) await (await openFile(each, 'r+')).close();
-    mutex = await openCommitMutex(directory);
-    const tables = await mutex.hold(async () => {
-      const opened = openTables((env = openEnvironment(path)));
-      // The descriptor of an older version gets its checksum here, unless the disk is full.
-      if (stored === undefined || !(stored.hasChecksum || (await isFull(directory)))) {
-        await opened.putDescriptor(stored?.descriptor ?? options.describeNew());
-        await syncPath(directory);
-      }
-      return opened;
-    });
-    return withMutex(createStore(tables, file, options), mutex);
+    env = openEnvironment(path);
+    const tables = openTables(env);
+    // The descriptor of an older version gets its checksum here, unless the disk is full.
+    if (stored === undefined || !(stored.hasChecksum || (await isFull(directory)))) {
+      await tables.putDescriptor(stored?.descriptor ?? options.describeNew());
+      await syncPath(directory);
+    }
+    return createStore(tables, file, options);
   } catch (error) {
     file?.close();
     await env?.close();
-    await mutex?.close();
     throw await toOpenError(error, directory);
   }
-}
-
-function withMutex(store: LmdbStore, mutex: CommitMutex): LmdbStore {
-  return {
-    ...store,
-    write: (group, slice) => mutex.hold(() => store.write(group, slice)),
-    writeDescriptor: (descriptor) => mutex.hold(() => store.writeDescriptor(descriptor)),
-    close: () => store.close().finally(mutex.close),
-  };
 }
 
 /** Checks a file before LMDB opens it. Returns undefined if it is new. */

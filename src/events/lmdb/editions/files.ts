@@ -5,12 +5,11 @@ import { exists } from '../../../platform/disk/exists.ts';
 import { syncPath } from '../../../platform/disk/sync-path.ts';
 import { AppendOutcomeUnknown } from '../../event-log.ts';
 import type { LogDescriptor } from '../../log-descriptor.ts';
-import { openCommitMutex } from '../commit-mutex.ts';
 import { lockFileOf } from '../environment.ts';
 import { openLmdbStore, type LmdbStore, type LmdbStoreOptions } from '../store.ts';
 
 // A draft is an LMDB file in a subfolder of the log, and is activated by renaming it over the log's file. That name therefore refers to a
-// complete log at all times, even for a version of Starling that knows nothing about editions.
+// complete log at all times.
 //
 // LMDB trusts a lock table for as long as any process has it open, and a writer with the lock table of another file would corrupt its own.
 // Two files cannot be renamed atomically, so the log has no lock table while its file is replaced:
@@ -52,8 +51,7 @@ export function createEditionFiles(options: LmdbStoreOptions, descriptor: LogDes
     },
     async install(draft) {
       former = await open(path, 'r');
-      const mutex = await openCommitMutex(directory);
-      await mutex.hold(() => replaceFile(path, draft.path)).finally(mutex.close);
+      await replaceFile(path, draft.path);
     },
     async removeOthers() {
       await former?.close();
