@@ -1,7 +1,7 @@
 import { crc32 } from 'node:zlib';
 import { LogCorrupt } from '../event-log.ts';
 
-// The objects in the `about` table carry a checksum as their last property. Versions up to 0.5.0 ignore it, and write objects without one.
+// The objects in the `about` table carry a checksum as their last property. Those that 0.5.0 or an earlier release wrote have none.
 
 export function withChecksum(value: object): object {
   return { ...value, checksum: crc32(JSON.stringify(value)) };

@@ -25,7 +25,6 @@ export const journalFileName = 'journal';
 //   heads    stream name → number of its last commit; version of its last event; index of that event in the commit (2)
 //   about    'log' → the descriptor as JSON (see `log-descriptor.ts` and `about.ts`)
 //            'index' → the `IndexCheckpoint` of `heads` as JSON
-//            'indexed' → the last indexed commit, as read by older versions (see `index-checkpoint.ts`)
 
 export const numberBytes = 6;
 export const checksumBytes = 4;

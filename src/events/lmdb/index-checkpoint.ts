@@ -6,47 +6,27 @@ import { LogUnavailable, type RecordedCommit } from '../event-log.ts';
 //
 // A version of Starling that cannot read some event must refuse to open the log. Otherwise its projections would stop at that event while
 // it keeps accepting commands. The log therefore records the event generation that it requires.
-//
-// Version 0.1.0 does not check that record. When it opens the log, however, it reads every commit after the `indexed` key to complete the
-// index. So that key is held just before the last commit that requires the newest generation. A version that cannot read that commit fails
-// to open the log, and other versions only read a little more. Raising the data directory's format instead would also lock out versions
-// that can read every event.
 
 /** Stored in the `about` table under the key 'index'. */
 export interface IndexCheckpoint {
   /** The number of the last commit that the index covers. */
   readonly indexed: number;
-  /** The highest event generation in the log. `newest` is the last commit that requires it. They default to 1 and 0. */
+  /** The highest event generation in the log. */
   readonly generation: number;
-  readonly newest: number;
 }
 
-/** Combines the 'index' and 'indexed' values, because an older version may have advanced only the latter. */
-export function parseIndexCheckpoint(stored: unknown, indexed: unknown): IndexCheckpoint {
-  const checkpoint = (stored ?? { indexed: 0, generation: 1, newest: 0 }) as IndexCheckpoint;
-  return { ...checkpoint, indexed: Math.max(checkpoint.indexed, Number(indexed ?? 0)) };
-}
+export const emptyCheckpoint: IndexCheckpoint = { indexed: 0, generation: 1 };
 
 /** Returns the checkpoint after writing these commits and indexing up to `indexed`. Returns `before` itself if nothing changes. */
 export function indexCheckpointAfter(
   before: IndexCheckpoint,
-  commits: readonly Pick<RecordedCommit, 'commit' | 'events'>[],
+  commits: readonly Pick<RecordedCommit, 'events'>[],
   types: EventTypes,
   indexed = before.indexed,
 ): IndexCheckpoint {
-  let { generation, newest } = before;
-  for (const { commit, events } of commits) {
-    for (const event of events) {
-      const needed = generationOf(event, types);
-      if (needed > 1 && needed >= generation) [generation, newest] = [needed, commit];
-    }
-  }
-  return newest === before.newest && indexed === before.indexed ? before : { indexed, generation, newest };
-}
-
-/** Returns the value of the 'indexed' key, which older versions read. */
-export function legacyIndexedValue({ indexed, newest }: IndexCheckpoint): number {
-  return newest === 0 ? indexed : Math.min(indexed, newest - 1);
+  let { generation } = before;
+  for (const { events } of commits) for (const event of events) generation = Math.max(generation, generationOf(event, types));
+  return generation === before.generation && indexed === before.indexed ? before : { indexed, generation };
 }
 
 /** @throws {LogUnavailable} if this version cannot read all events. */

@@ -8,7 +8,7 @@ import { assertNotTruncated, assertPagesAllocated, checkWritePath } from './chec
 import { damaged, withRemedy } from './damage.ts';
 import { findHead } from './find-head.ts';
 import { commitKey } from './format.ts';
-import { assertReadable, parseIndexCheckpoint, type IndexCheckpoint } from './index-checkpoint.ts';
+import { assertReadable, emptyCheckpoint, type IndexCheckpoint } from './index-checkpoint.ts';
 import { lastCommitOf, LogFile } from './pages/log-file.ts';
 import type { Snapshot } from './pages/snapshot.ts';
 
@@ -104,9 +104,7 @@ export function readDescriptor(snapshot: Snapshot, path: string): { descriptor: 
 }
 
 function readCheckpoint(snapshot: Snapshot): IndexCheckpoint {
-  const stored = readAbout(snapshot, 'index');
-  // The key of older versions has no checksum. Ignoring it is safe, because that only indexes some commits again.
-  return parseIndexCheckpoint(stored?.value, stored?.hasChecksum ? undefined : readAbout(snapshot, 'indexed')?.value);
+  return (readAbout(snapshot, 'index')?.value as IndexCheckpoint | undefined) ?? emptyCheckpoint;
 }
 
 function readAbout(snapshot: Snapshot, key: string) {

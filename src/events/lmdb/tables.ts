@@ -2,7 +2,7 @@ import type { RootDatabase } from 'lmdb';
 import type { StreamName } from '../ids.ts';
 import { serializeDescriptor, type LogDescriptor } from '../log-descriptor.ts';
 import { withChecksum } from './about.ts';
-import { legacyIndexedValue, type IndexCheckpoint } from './index-checkpoint.ts';
+import type { IndexCheckpoint } from './index-checkpoint.ts';
 
 export type WritableTables = ReturnType<typeof openTables>;
 
@@ -15,9 +15,6 @@ export function openTables(env: RootDatabase) {
     heads: env.openDB<Uint8Array, StreamName>('heads', { encoding: 'binary' }),
     putDescriptor: (descriptor: LogDescriptor) => about.put('log', withChecksum(serializeDescriptor(descriptor))),
     /** Call this inside a batch. */
-    putCheckpoint(checkpoint: IndexCheckpoint): void {
-      void about.put('index', withChecksum(checkpoint));
-      void about.put('indexed', legacyIndexedValue(checkpoint));
-    },
+    putCheckpoint: (checkpoint: IndexCheckpoint) => void about.put('index', withChecksum(checkpoint)),
   };
 }

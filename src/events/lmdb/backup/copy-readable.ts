@@ -2,7 +2,7 @@ import { LogCorrupt, type EventLog, type RecordedCommit } from '../../event-log.
 import type { EventTypes } from '../../event-types.ts';
 import { isLogDamage } from '../../observe-damage.ts';
 import { encodedCommit } from '../format.ts';
-import { indexCheckpointAfter, parseIndexCheckpoint } from '../index-checkpoint.ts';
+import { emptyCheckpoint, indexCheckpointAfter } from '../index-checkpoint.ts';
 import { NumberSet } from '../number-set.ts';
 import { lostCommit, type LogFindings } from './copy-file.ts';
 import { createCopyTarget } from './target.ts';
@@ -28,7 +28,7 @@ export async function copyReadableCommits(
 ): Promise<LogFindings> {
   const findings: LogFindings = {};
   const [readable, superseded] = [new NumberSet(), new NumberSet()];
-  let checkpoint = parseIndexCheckpoint(undefined, 0);
+  let checkpoint = emptyCheckpoint;
   const target = await createCopyTarget(to);
 
   async function put(number: number, found: RecordedCommit | Error): Promise<void> {

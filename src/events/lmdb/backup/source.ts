@@ -5,7 +5,7 @@ import type { LogDescriptor } from '../../log-descriptor.ts';
 import { isMissingOrEmpty } from '../check-file.ts';
 import { lostLog, unlessDamaged } from '../damage.ts';
 import { journalFileName, logFileName } from '../format.ts';
-import { parseIndexCheckpoint, type IndexCheckpoint } from '../index-checkpoint.ts';
+import { emptyCheckpoint, type IndexCheckpoint } from '../index-checkpoint.ts';
 import { readJournal } from '../journal/journal.ts';
 import { createReadOnlyStore } from '../journal/recovery.ts';
 import { checkStructure, openForReading, type TableReader } from '../reader.ts';
@@ -49,8 +49,7 @@ export async function openCopySource(
     if (!(error instanceof LogCorrupt)) throw error;
     onDamage(error);
     const { descriptor, last } = await salvage();
-    if (descriptor)
-      return { descriptor, last, store: undefined, checkpoint: parseIndexCheckpoint(undefined, 0), checkpointed: 0, salvage, close };
+    if (descriptor) return { descriptor, last, store: undefined, checkpoint: emptyCheckpoint, checkpointed: 0, salvage, close };
     await close();
     throw error;
   }
