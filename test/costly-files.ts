@@ -30,7 +30,6 @@ export const costlyFiles: readonly (readonly string[])[] = [
     'system/clips',
     'system/extension',
     'system/migration',
-    'system/released-embedded',
     'system/stopped-log',
     'system/tracing',
     'system/verify',

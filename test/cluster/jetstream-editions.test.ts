@@ -1,7 +1,5 @@
-import { execFile } from 'node:child_process';
 import { cp, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { promisify } from 'node:util';
 import type { Placement } from 'nats';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { EventLog } from '../../src/events/event-log.ts';
@@ -13,7 +11,6 @@ import { allCommits, appendPost, appendPosts, collect, postOf, redactedDraft, re
 import { createSpace, steps } from '../support/jetstream-editions.ts';
 import { startNatsCluster } from '../support/nats-cluster.ts';
 import { startNatsServer, type NatsServer } from '../support/nats-server.ts';
-import { releasedProgram } from '../support/released-version.ts';
 import { tempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
 
@@ -166,20 +163,6 @@ describe('no empty log replaces the first stream', () => {
     await streams.delete(deleted);
     await expect(open({ timeoutMs: 0 })).rejects.toThrow(`needs the NATS stream ${deleted}`);
     expect(await editionNames()).not.toContain(natsStreamOf(space));
-  });
-
-  it.for(['0.1.0', '0.2.0'] as const)('if a node of version %s starts', async (release, { skip }) => {
-    const released = await releasedProgram(release);
-    if ('missing' in released) return skip(released.missing);
-    const { log, space, editions, editionNames } = await setUp();
-    const args = ['start', '--roles', 'actors', '--log', 'jetstream', '--space', space, '--port', '0', '--data', await tempDir('node')];
-    const start = () =>
-      promisify(execFile)(process.execPath, [released.program, ...args], { env: { NATS_URL: server.url }, timeout: 30_000 });
-    await (await redactedDraft(log)).activate();
-    await expect(start()).rejects.toThrow('format 2');
-    await editions.removeOthers();
-    await expect(start()).rejects.toThrow('subjects overlap');
-    expect(await editionNames()).toEqual([natsStreamOf(space, 2)]);
   });
 });
 

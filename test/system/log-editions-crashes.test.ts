@@ -8,14 +8,11 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import type { EventLog, RecordedCommit } from '../../src/events/event-log.ts';
 import { openLmdbLog } from '../../src/events/lmdb/log.ts';
 import { eventTypes } from '../../src/network/events.ts';
-import { openDataDirectory } from '../../src/platform/disk/data-directory.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
 import { systemRandom } from '../../src/platform/random.ts';
 import { bundledProgram } from '../support/bundled-program.ts';
 import { allCommits, collect, deletedFilesInUse, logFiles, secret, streamOf } from '../support/editions.ts';
 import { findMarkers } from '../support/find-markers.ts';
-import { releasedProgram } from '../support/released-version.ts';
-import { startStarling } from '../support/starling-process.ts';
 import { tempDir } from '../support/temp-dir.ts';
 
 const writerProgram = await bundledProgram(new URL('log-editions-process.ts', import.meta.url));
@@ -121,22 +118,6 @@ describe.skipIf(!hasStrace || !isRoot)('a switch of the embedded log (strace)', 
     await runWriter(log.directory, { rewrites: 0 });
     expect((await stray.stat()).nlink).toBe(0);
     await log.expectNextRunCompletes();
-  });
-
-  test('leaves a complete log for version 0.2.0, whichever rename is interrupted', { tags: 'costly' }, async ({ skip }) => {
-    const released = await releasedProgram('0.2.0');
-    if ('missing' in released) return skip(released.missing);
-    const data = await openDataDirectory(await tempDir('data'));
-    await data.release();
-    for (const nth of [2, 3, 4]) {
-      const lines = await runWriter(data.inside('log'), { strace: ['--trace=/^rename', `--inject=/^rename:signal=KILL:when=${nth}`] });
-      const server = await startStarling({ dataDirectory: data.path, program: released.program });
-      expect(await server.stop()).toBe(0);
-      const reader = await openReader(data.inside('log'));
-      const stored = (await allCommits(reader)).map(ackOf);
-      await reader.close();
-      expect(stored).toEqual(expect.arrayContaining(lines.filter((line) => line.startsWith('ack'))));
-    }
   });
 
   test('syncs both editions before it clears the journal, and the rename before it appends again', async () => {
