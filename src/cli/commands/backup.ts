@@ -76,10 +76,8 @@ async function backUp(file: string, args: Arguments, { doOperation, terminal, cl
   const withoutReadModels = args.switches.has('without-read-models');
   const { databaseUrl } = config;
   if (config.logEngine === 'lmdb' || databaseUrl === undefined) {
-    // These arguments are omitted unless they are set, because a running node of an older version would reject them.
-    const omitted = { ...(withoutMedia && { withoutMedia }), ...(withoutReadModels && { withoutReadModels }) };
     const beforeTemporaryNode = args.switches.has('require-running') ? refuseTemporaryNode : checkTemporaryNode;
-    return doOperation(backupOperation, { file, force, ...omitted }, { config, beforeTemporaryNode });
+    return doOperation(backupOperation, { file, force, withoutMedia, withoutReadModels }, { config, beforeTemporaryNode });
   }
   const { backUpCluster } = await import('../../operations/backup/back-up-cluster.ts');
   const display = createProgressDisplay(terminal, clock);

@@ -61,8 +61,7 @@ export async function importRows(given: Arguments, context: CommandContext, conf
     if (isNewSystem && isComparison && config.logEngine === 'lmdb')
       throw new UsageError(`${config.dataDirectory} has nothing to compare with: check --data`);
   }
-  // A node of an earlier release refuses these arguments, even if they are false.
-  const switches = Object.fromEntries(migrationSwitches.filter((name) => given.switches.has(name)).map((name) => [name, true]));
+  const switches = Object.fromEntries(migrationSwitches.map((name) => [name, given.switches.has(name)]));
   const args = { rows: path, report: report && resolve(report), deletions: deletions && resolve(deletions), ...switches };
   const summary = await context.doOperation(migrateOperation, args, { config, roles: ['actors', 'projections'], beforeTemporaryNode });
   const { rejected, rejectedCount } = summary;

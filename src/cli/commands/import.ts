@@ -137,7 +137,6 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
   if (misplaced !== undefined) throw new UsageError(`--${misplaced} works only with --rows`);
   const path = (file: string | undefined) => (file === undefined ? undefined : resolve(file));
   const files = { follows: path(follows), posts: path(posts), reactions: path(reactions), messages: path(messages) };
-  // Options that were not given are not sent, because a node of an older release refuses unknown ones.
   const options = {
     dateColumn: given.text['date-column'],
     ignoreColumns: given.text['ignore-columns'],
@@ -146,8 +145,8 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
     server: given.text['server'],
     report: path(given.text['report']),
     sameUsers: given.text['same-users'],
-    wasPublic: given.switches.has('public') || undefined,
-    followersOnly: given.switches.has('followers-only') || undefined,
+    wasPublic: given.switches.has('public'),
+    followersOnly: given.switches.has('followers-only'),
   };
   const args = { ...files, ...options, postsFormat, author, password, seed, inFlight };
   const reading = { signal: context.interrupts.signal, count: () => undefined, isClosedSite: config.backendOnly };

@@ -19,28 +19,24 @@ export const spec: CommandSpec = {
   ],
 };
 
-/** Open and closed are sent as `open`, because a running node of an older version supports only that argument. */
 const states = new Map([
-  ['open', { request: { open: true }, description: 'Registration is open, so anyone can join and read what members post publicly.' }],
-  [
-    'invited',
-    { request: { way: 'INVITED' }, description: 'Registration requires an invitation. Create one with "starling invitation create".' },
-  ],
+  ['open', { way: 'OPEN', description: 'Registration is open, so anyone can join and read what members post publicly.' }],
+  ['invited', { way: 'INVITED', description: 'Registration requires an invitation. Create one with "starling invitation create".' }],
   [
     'approval',
     {
-      request: { way: 'APPROVAL' },
+      way: 'APPROVAL',
       description: 'Registration requires approval. Moderators review applications on the website, at /settings/joining.',
     },
   ],
-  ['close', { request: { open: false }, description: 'Registration is closed.' }],
+  ['close', { way: 'CLOSED', description: 'Registration is closed.' }],
 ]);
 
 export async function run(args: Arguments, context: CommandContext): Promise<number> {
   const [mode = ''] = args.positionals;
   const state = states.get(mode === 'closed' ? 'close' : mode);
   if (state === undefined) throw new UsageError(`unknown registration mode "${mode}": use open, invited, approval or close`);
-  await context.doOperation(registrationOperation, state.request, await existingSystem(args));
+  await context.doOperation(registrationOperation, { way: state.way }, await existingSystem(args));
   context.terminal.print(state.description);
   return 0;
 }

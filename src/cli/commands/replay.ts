@@ -59,8 +59,7 @@ export async function run(args: Arguments, context: CommandContext): Promise<num
     terminal.notice(
       `Warning: the lost commits may have restricted something that cannot be recreated, so these precautions were taken: ${precautions.join(', ')}. Ask your members and moderators to repeat their latest changes, and then change those settings back.`,
     );
-  // A server of an earlier release omits this field.
-  for (const schema of report.omittedSchemas ?? [])
+  for (const schema of report.omittedSchemas)
     terminal.notice(`The extension tables in ${schema} were not replayed, because their module is not loaded.`);
   const swapped = report.projections.every((each) => each.swapped);
   if (!swapped && report.projections.some((each) => each.swapped))

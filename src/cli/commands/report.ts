@@ -84,8 +84,7 @@ function describe(report: ListedReport): string[] {
   ];
 }
 
-/** A node of an earlier version does not send `postPictures`. */
-function describeImages({ postText, isMessage, postPictures = [] }: Partial<ListedReport>): string[] {
+function describeImages({ postText, isMessage, postPictures }: ListedReport): string[] {
   if (postPictures.length === 0) return [];
   const count = counted(postPictures.length, 'image');
   if (postText === null) return [`  had      ${count}`];

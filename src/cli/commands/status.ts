@@ -96,7 +96,7 @@ async function showCluster(
   return exitCode(report, args);
 }
 
-function exitCode({ healthy, operational = healthy }: Pick<StatusReport, 'healthy' | 'operational'>, { switches }: Arguments): number {
+function exitCode({ healthy, operational }: Pick<StatusReport, 'healthy' | 'operational'>, { switches }: Arguments): number {
   return (switches.has('health-check') ? operational : healthy) ? 0 : 1;
 }
 
@@ -210,7 +210,7 @@ function table(rows: readonly (readonly [string, string])[], report: Omit<Cluste
 function verdict({
   problems,
   warnings,
-  dependencyFailures = [],
+  dependencyFailures,
   backups,
 }: Pick<ClusterReport, 'problems' | 'warnings' | 'dependencyFailures' | 'backups'>): string[] {
   const sentences = [...problems, ...warnings].map((sentence) => `  ${sentence}`);

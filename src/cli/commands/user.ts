@@ -101,8 +101,7 @@ const setPassword: CommandModule = {
   async run(args, context) {
     const { password, generated } = await readNewPassword(args, context);
     const endOtherWays = args.switches.has('end-other-ways');
-    // The argument is omitted unless it is set, because a running node of an older version would reject it.
-    const request = { handle: args.positionals[0], password, ...(endOtherWays && { endOtherWays }) };
+    const request = { handle: args.positionals[0], password, endOtherWays };
     const user = await context.doOperation(passwordOperation, request, await adminOperationTarget(args));
     if (endOtherWays) context.terminal.notice('Removed the passkeys, recovery code, identity provider link and email address.');
     const summary = `${user.handle} has ${generated ? `the new password ${password}` : 'a new password'}, and is logged out everywhere.`;

@@ -52,6 +52,7 @@ export const revokeInvitationOperation = defineOperation('end-invitation', { cod
 
 export const registrationOperation = defineOperation(
   'registration',
+  // The command of 0.6.0 sends `open` instead of the modes OPEN and CLOSED.
   { open: booleanArg, way: optional(oneOf(registrationModes)) },
   async (node, { open, way }, context) => {
     await setRegistrationMode(asOperator(node, context), way ?? (open ? 'OPEN' : 'CLOSED'));

@@ -37,13 +37,13 @@ const statusSampleMs = 250;
 export interface StatusReport {
   /** True if `problems` is empty. */
   readonly healthy: boolean;
-  /** True if there is no problem other than damage, which a restart would not repair. Older nodes omit this field. */
-  readonly operational?: boolean;
+  /** True if there is no problem other than damage, which a restart would not repair. */
+  readonly operational: boolean;
   readonly problems: readonly string[];
-  /** Each damaged part is also one of the `problems`. Older nodes omit this field. */
-  readonly damage?: readonly KnownDamage[];
-  /** Null without a database. Older nodes omit this field. */
-  readonly backups?: BackupStatus | null;
+  /** Each damaged part is also one of the `problems`. */
+  readonly damage: readonly KnownDamage[];
+  /** Null without a database. */
+  readonly backups: BackupStatus | null;
   /** Lost redundancy and failing external systems. A restart would fix neither. */
   readonly warnings: readonly string[];
   readonly node: {
@@ -60,18 +60,18 @@ export interface StatusReport {
   /** All nodes that respond, this one first. */
   readonly nodes: readonly NodeStatus[];
   readonly projections: readonly ReadModelStatus[];
-  /** Null without a database. Older nodes omit this field. */
-  readonly pictures?: MediaStatus | null;
-  /** Null without a database. Older nodes omit this field. */
-  readonly rateLimitExemptions?: Exemptions | null;
-  /** External systems whose most recent use failed, on any gateway. Older nodes omit this field. */
-  readonly dependencyFailures?: readonly DependencyFailure[];
-  /** Null without a database, or if a webhook has never been configured. Older nodes omit this field. */
-  readonly webhook?: WebhookStatus | null;
-  /** Null on EventStoreDB. Older nodes omit this field. */
-  readonly erasure?: ErasureStatus | null;
-  /** The disks and the NATS stream that this process can measure. Older nodes omit this field. */
-  readonly storage?: readonly Storage[];
+  /** Null without a database. */
+  readonly pictures: MediaStatus | null;
+  /** Null without a database. */
+  readonly rateLimitExemptions: Exemptions | null;
+  /** External systems whose most recent use failed, on any gateway. */
+  readonly dependencyFailures: readonly DependencyFailure[];
+  /** Null without a database, or if a webhook has never been configured. */
+  readonly webhook: WebhookStatus | null;
+  /** Null on EventStoreDB. */
+  readonly erasure: ErasureStatus | null;
+  /** The disks and the NATS stream that this process can measure. */
+  readonly storage: readonly Storage[];
 }
 
 export interface LogStatus {
@@ -84,7 +84,7 @@ export interface LogStatus {
 
 export interface NodeStatus {
   readonly id: string;
-  /** From `--name`. Older nodes omit this field. */
+  /** From `--name`. Some unsupported nodes omit it and `pid`. */
   readonly name?: string;
   readonly pid?: number;
   readonly roles: readonly string[];
