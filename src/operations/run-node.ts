@@ -14,8 +14,6 @@ import { serveControl } from './control/server.ts';
 import { launchNode } from '../node/launch.ts';
 import { createOperations } from './control/operations.ts';
 import { systemClock } from '../platform/clock.ts';
-import { exists } from '../platform/disk/exists.ts';
-import { eventTypes } from '../network/events.ts';
 import { refuseClusterDirectory } from './cluster/local-cluster.ts';
 import { startErasureScheduler } from './erase/scheduler.ts';
 import { refuseSharedServices } from './recover/isolation.ts';
@@ -93,8 +91,7 @@ export async function runNode(config: Config, roles: readonly Role[], logger: Lo
       if (roles.includes('gateway')) await endCopiedHold(ports);
       if (roles.includes('gateway')) for (const warning of await outboundWarnings(log)) logger.warn({}, warning);
       const { updateUpgradeExemption } = await import('../network/instance/rate-limits/upgrade.ts');
-      const circumstances = { ratesAreSet: config.rates !== undefined, hasMediaStore: await exists(opened.inside('media/incoming')) };
-      await updateUpgradeExemption({ database, log, eventTypes, clock: systemClock }, circumstances).catch((error: unknown) =>
+      await updateUpgradeExemption(database, log, config.rates !== undefined).catch((error: unknown) =>
         logger.warn({ error: String(error) }, 'could not check whether accounts predate rate limits: the next start tries again'),
       );
       // A command that only reads, such as a backup before an upgrade, leaves the log as it is.

@@ -1,5 +1,4 @@
 import { execFile } from 'node:child_process';
-import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
@@ -8,7 +7,6 @@ import { freshData } from '../support/fresh-data.ts';
 import { gqlResponse, register } from '../support/graphql-client.ts';
 import { tokenOf } from '../support/lived-in/log-in.ts';
 import { password } from '../support/lived-in/people.ts';
-import { quietOperation } from '../support/moderated-site.ts';
 import { tempDir } from '../support/temp-dir.ts';
 import { startWholeSystem, type WholeSystem } from '../support/whole-system.ts';
 import { loseDatabase } from '../support/user-settings.ts';
@@ -46,11 +44,15 @@ async function isLimited({ urls: [url] }: WholeSystem, handle: string): Promise<
   return responses.some(({ errors }) => errors[0]?.extensions?.code === 'RATE_LIMITED');
 }
 
-test('accounts that predate rate limits stay exempt through a backup and the loss of the database, until --rates is set', async () => {
-  const upgraded = await restore(pathOf('../released/backup-v2.tar.gz'));
+test('the exemption from an earlier upgrade lasts through a backup and the loss of the database, until --rates is set', async () => {
+  const upgraded = await freshData('rates-upgraded');
+  await withSystem({ data: upgraded }, async ({ urls, services }) => {
+    await register(urls[0], 'ada', password);
+    const text = 'update starling.rate_limit_upgrade set exempt_before = $1, in_log = false';
+    await services.database.query({ text, values: [Date.now() + 1] });
+  });
   const backup = join(await tempDir('rates-backup'), 'backup.tar.gz');
   await withSystem({ data: upgraded }, async (system) => {
-    await system.runOperation({ job: 'password', arguments: { handle: 'ada', password } }, quietOperation);
     for (const handle of ['newcomer', 'bot']) await register(system.urls[0], handle, password);
     expect([await isLimited(system, 'ada'), await isLimited(system, 'newcomer')]).toEqual([false, true]);
     await starling('user', 'exempt', 'bot', '--data', upgraded);
@@ -65,18 +67,4 @@ test('accounts that predate rate limits stay exempt through a backup and the los
   expect(await withSystem({ data, rates: 'on' }, whoIsLimited)).toEqual([true, true, false]);
   await loseDatabase(data);
   expect(await withSystem({ data }, whoIsLimited)).toEqual([true, true, false]);
-});
-
-test('data of a release with rate limits exempts nobody', async () => {
-  const data = await restore(pathOf('../released/backup-v4.tar.gz'));
-  await rm(join(data, 'media'), { recursive: true });
-  const status = await withSystem({ data }, (system) => system.runOperation({ job: 'status', arguments: {} }, quietOperation));
-  expect(status).toMatchObject({ rateLimitExemptions: { createdBefore: null } });
-});
-
-test('a new site that loses its database exempts nobody', async () => {
-  const data = await freshData('rates-new');
-  await withSystem({ data }, ({ urls }) => register(urls[0], 'ada', password));
-  await rm(join(data, 'postgres'), { recursive: true });
-  expect(await withSystem({ data }, (system) => isLimited(system, 'ada'))).toBe(true);
 });

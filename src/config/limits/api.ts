@@ -113,11 +113,6 @@ export const apiLimits = {
   logInAttemptsPerAddressMax: 100,
   /** Reports per user per window. A user can report a dozen spam accounts, but cannot flood the moderators. */
   reportsPerUserMax: 30,
-  /**
-   * Recent commits that the first start reads to detect data from before rate limits existed. It reads the older commits only if these
-   * have no trace of a later release.
-   */
-  upgradeScanCommits: 20_000,
   /** Sign-ups per IP address per window. This allows for a school behind one address. */
   registrationsPerAddressMax: 1_000,
   /** Uses per invitation. This bounds the harm of a leaked link. */

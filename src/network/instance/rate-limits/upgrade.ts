@@ -1,19 +1,10 @@
-import { limits } from '../../../config/limits.ts';
-import { generationOf } from '../../../events/codec.ts';
-import { LogUnavailable, type EventLog } from '../../../events/event-log.ts';
-import type { EventTypes } from '../../../events/event-types.ts';
-import { streamOwner, rewindsStream } from '../../../events/ids.ts';
-import type { Clock } from '../../../platform/clock.ts';
+import type { EventLog } from '../../../events/event-log.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
-import type { Position } from '../../../events/position.ts';
 import { upgradeExemptionStream } from './events.ts';
 import { SiteSetting } from '../../model/settings/site-setting.ts';
 
-// Bots that were written before Starling had rate limits do not expect them. An upgrade from such a release therefore exempts the existing accounts until
-// the operator sets --rates. Data does not record which release wrote it, so the first start looks for traces of a later one and stores the result.
-// That happens before the node may append, so the result is a row first. `legacy-rows.ts` records it, and the row remains as a cache.
-
-const firstGenerationWithRateLimits = 4;
+// On some sites, an earlier upgrade exempted the accounts that predate rate limits, until the operator sets --rates. Nothing grants this
+// exemption any more. It ends before the node may append, so the end is a row first. `legacy-rows.ts` records it, and the row remains as a cache.
 
 /** Undefined while nothing is recorded. */
 export const recordedExemption = new SiteSetting({
@@ -23,24 +14,8 @@ export const recordedExemption = new SiteSetting({
   fromLast: (event) => event,
 });
 
-interface Ports {
-  readonly database: Queryable;
-  readonly log: EventLog;
-  readonly eventTypes: EventTypes;
-  readonly clock: Clock;
-}
-
-interface Circumstances {
-  readonly ratesAreSet: boolean;
-  /** Image support was added in the same release as rate limits. */
-  readonly hasMediaStore: boolean;
-}
-
 /** Call at every start, after the rows of a backup have been restored. */
-export async function updateUpgradeExemption(
-  { database, log, eventTypes, clock }: Ports,
-  { ratesAreSet, hasMediaStore }: Circumstances,
-): Promise<void> {
+export async function updateUpgradeExemption(database: Queryable, log: EventLog, ratesAreSet: boolean): Promise<void> {
   // This comes first, so that it also takes effect while the log is unavailable.
   if (ratesAreSet)
     await database.query({
@@ -55,11 +30,8 @@ export async function updateUpgradeExemption(
     const exemptBefore = ratesAreSet || row?.exemptBefore === null ? null : recorded.exemptBefore;
     return saveExemption(database, exemptBefore, exemptBefore === recorded.exemptBefore);
   }
-  if (row?.exemptBefore) return saveExemption(database, row.exemptBefore, false);
-  const looksOld = await predatesRateLimits(log, eventTypes);
-  const exempts = looksOld && !row && !ratesAreSet && !hasMediaStore;
-  // A log with a trace of a later release needs no event, because it never looks old again.
-  return saveExemption(database, exempts ? Math.floor(clock.now()) : null, !looksOld);
+  const exemptBefore = row?.exemptBefore ?? null;
+  return saveExemption(database, exemptBefore, exemptBefore === null);
 }
 
 /** Never renews an exemption that another node has just ended. */
@@ -69,32 +41,4 @@ async function saveExemption(database: Queryable, exemptBefore: number | null, i
       on conflict (single) do update set exempt_before = $1, in_log = $2 where saved.exempt_before is not null or $1 is null`,
     values: [exemptBefore, inLog],
   });
-}
-
-export async function predatesRateLimits(log: EventLog, eventTypes: EventTypes): Promise<boolean> {
-  const tail = (await log.tail())?.position;
-  if (tail === undefined) return false;
-  const recent = { ...tail, commit: tail.commit - limits.upgradeScanCommits, index: 0 };
-  // The newest commits usually settle it. Not every log numbers its commits consecutively.
-  if (log.dense && recent.commit > 0 && (await log.commitAt(recent)) && !(await hasOnlyOldEvents(log, eventTypes, recent, tail)))
-    return false;
-  return hasOnlyOldEvents(log, eventTypes, 'start', tail);
-}
-
-async function hasOnlyOldEvents(log: EventLog, eventTypes: EventTypes, after: Position | 'start', tail: Position): Promise<boolean> {
-  // In a new cluster, another node may already have recorded the start of a run.
-  let hasUsers = false;
-  const done = new AbortController();
-  try {
-    for await (const batch of log.subscribe(after, done.signal)) {
-      // Restoring an old backup records a rewind.
-      const events = batch.flatMap((commit) => (commit.stream === rewindsStream ? [] : commit.events));
-      if (events.some((event) => generationOf(event, eventTypes) >= firstGenerationWithRateLimits)) return false;
-      hasUsers ||= batch.some(({ stream }) => streamOwner(stream) !== undefined);
-      if (batch.at(-1)!.commit >= tail.commit) return hasUsers;
-    }
-    throw new LogUnavailable('the log was closed while it was read');
-  } finally {
-    done.abort();
-  }
 }
