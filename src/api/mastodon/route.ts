@@ -11,8 +11,6 @@ export interface Route {
   /** The required OAuth scope. If null, the token is ignored and there is no viewer. */
   readonly scope: Scope | null;
   readonly allowsAnonymous?: true;
-  /** A caller without access gets an empty list instead of an error. */
-  readonly isEmptyWithoutAccess?: true;
   /** Exempts a streaming response from admission control. */
   readonly isLongLived?: true;
   /** The route reads an upload from the request itself, so `params` lacks the fields of the body. */

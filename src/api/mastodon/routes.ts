@@ -10,8 +10,6 @@ import { authenticate } from './transport/access.ts';
 import { readBody } from './transport/body.ts';
 import { Params } from './transport/params.ts';
 import { MastodonError, toMastodonError } from './transport/errors.ts';
-import { hasCode } from '../../gateway/errors.ts';
-import type { Session } from '../../gateway/sessions/sessions.ts';
 
 type Gateway = Pick<Parameters<Routes>[1], 'admit' | 'clientInfoOf'>;
 
@@ -62,13 +60,7 @@ function addRoute(app: FastifyInstance, route: Route, services: NetworkServices,
 
   async function handler(request: FastifyRequest, reply: FastifyReply): Promise<unknown> {
     const query = queryOf(request);
-    let session: Session | null;
-    try {
-      session = await authenticate(services, route, authorizationOf(request));
-    } catch (error) {
-      if (route.isEmptyWithoutAccess && (error instanceof MastodonError || hasCode(error, 'UNAUTHENTICATED'))) return [];
-      throw error;
-    }
+    const session = await authenticate(services, route, authorizationOf(request));
     const context = createNetworkContext(services, session, clientInfoOf(request.raw));
     const body = readsBody ? [] : await readBody(request.raw, onFile && ((name, file) => onFile(name, file, context)));
     const params = new Params([...query, ...body, ...Object.entries(request.params as Record<string, string>)]);

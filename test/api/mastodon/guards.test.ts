@@ -63,11 +63,12 @@ describe('a token without read:statuses', () => {
   });
 });
 
-it('the lists that version 0.2.0 left empty stay empty for callers without access', async () => {
-  await bea.say('later', { scheduled_at: new Date(Date.now() + 86_400_000).toISOString() });
-  for (const app of [await bea.withScopes('write'), appAt(url, 'expired')])
-    for (const path of ['announcements', 'directory', 'notifications/requests', 'scheduled_statuses', 'trends', 'trends/statuses'])
-      expect(await app.get(path)).toEqual([]);
+it('the lists that apps load at their start need only the scope "read", and the public ones no token', async () => {
+  const [reader, visitor] = [await bea.withScopes('read'), appAt(url)];
+  const publicLists = ['announcements', 'directory', 'trends', 'trends/tags', 'trends/statuses', 'trends/links'];
+  for (const path of [...publicLists, 'domain_blocks', 'notifications/requests', 'scheduled_statuses'])
+    expect(await reader.get(path), path).toBeInstanceOf(Array);
+  for (const path of publicLists) expect(await visitor.get(path), path).toBeInstanceOf(Array);
 });
 
 describe('a request with too many fields', () => {

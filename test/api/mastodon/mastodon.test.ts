@@ -486,9 +486,7 @@ describe('errors and edge cases', () => {
   it("enforces the token's scopes", async () => {
     const reader = appAt(url, await (await newApp(url, 'read:statuses')).logIn(cat.token!));
     await reader.get('timelines/home');
-    for (const { method, path } of endpoints.filter(
-      (each) => !each.isEmptyWithoutAccess && each.scope && (each.method !== 'GET' || each.scope !== 'read:statuses'),
-    ))
+    for (const { method, path } of endpoints.filter((each) => each.scope && (each.method !== 'GET' || each.scope !== 'read:statuses')))
       expect(await reader.refusal(method, path), path).toMatch(/^403 This action is outside the authorized scopes/);
   });
 

@@ -27,12 +27,6 @@ import { tagRoutes } from './tags.ts';
 import { timelineRoutes } from './timelines.ts';
 import { trendRoutes } from './trends.ts';
 
-/** Version 0.2.0 answered these with an empty list whatever the token, so no client may get an error from them now. */
-const formerlyEmpty = /^GET \/api\/v1\/(announcements|directory|domain_blocks|notifications\/requests|scheduled_statuses|trends.*)$/;
-
-const withEmptyFallback = (route: Route): Route =>
-  formerlyEmpty.test(`${route.method} ${route.path}`) ? { ...route, isEmptyWithoutAccess: true } : route;
-
 export const endpoints: readonly Route[] = [
   ...accountRoutes,
   ...announcementRoutes,
@@ -61,6 +55,4 @@ export const endpoints: readonly Route[] = [
   ...tagRoutes,
   ...timelineRoutes,
   ...trendRoutes,
-]
-  .map(withMessageFallback)
-  .map(withEmptyFallback);
+].map(withMessageFallback);
