@@ -81,15 +81,6 @@ export const channelErrorTexts = {
     ja: 'このチャンネルでは、ほかの操作を取り消しています。完了してからもう一度お試しください。',
     ar: 'ما زال التراجع عن إجراءات أخرى جاريًا في هذه القناة. حاول مرة أخرى بعد انتهائه.',
   },
-  // Only 0.5.0 sends this message, but a published id must stay.
-  'error.newChannelManager': {
-    en: 'In your first week as a manager, you can remove only posts and members that came after your promotion. Ask the channel’s owner.',
-    de: 'In deiner ersten Woche in der Leitung kannst du nur Beiträge und Mitglieder entfernen, die nach deiner Ernennung dazugekommen sind. Wende dich an die Person, der der Kanal gehört.',
-    es: 'En tu primera semana como gestor solo puedes quitar publicaciones y miembros posteriores a tu nombramiento. Pídeselo al propietario del canal.',
-    fr: 'Pendant ta première semaine comme gestionnaire, tu ne peux retirer que les publications et les membres arrivés après ta nomination. Demande au propriétaire du canal.',
-    ja: 'マネージャーになって最初の1週間は、就任後の投稿とメンバーだけを削除できます。チャンネルのオーナーに依頼してください。',
-    ar: 'في أسبوعك الأول مديرًا، لا يمكنك إزالة إلا المنشورات والأعضاء الذين جاؤوا بعد تعيينك. اطلب ذلك من مالك القناة.',
-  },
   'error.channelInvitationDeclined': {
     en: 'This person has declined an invitation to this channel, and cannot be invited again. They can still join with a link.',
     de: 'Diese Person hat eine Einladung zu diesem Kanal abgelehnt und kann nicht erneut eingeladen werden. Über einen Link kann sie weiterhin beitreten.',

@@ -201,12 +201,4 @@ export const moderationErrorTexts = {
     ja: 'ルールは{max}件までです。',
     ar: 'الحد الأقصى لقواعد الموقع هو {max}.',
   },
-  'error.upgradeRequired': {
-    en: 'Some nodes run an older version that does not support this change. Upgrade all nodes first.',
-    de: 'Auf einigen Knoten läuft eine ältere Version, die diese Änderung nicht unterstützt. Aktualisiere zuerst alle Knoten.',
-    es: 'Algunos nodos usan una versión anterior que no admite este cambio. Actualiza primero todos los nodos.',
-    fr: 'Certains nœuds utilisent une ancienne version qui ne permet pas cette modification. Mets d’abord tous les nœuds à jour.',
-    ja: 'この変更に対応していない旧バージョンのノードがあります。先にすべてのノードを更新してください。',
-    ar: 'تعمل بعض العقد بإصدار أقدم لا يدعم هذا التغيير. حدّث جميع العقد أولًا.',
-  },
 } as const satisfies Texts;
