@@ -1,6 +1,8 @@
-import { findScopedSession } from '../../../gateway/sessions/find-session.ts';
+import { hasCode } from '../../../gateway/errors.ts';
+import { bearerTokenOf, findScopedSession } from '../../../gateway/sessions/find-session.ts';
 import type { Session } from '../../../gateway/sessions/sessions.ts';
 import type { NetworkServices } from '../../../network/model/context.ts';
+import { findAppToken } from '../../../network/identity/oauth/apps.ts';
 import { covers } from '../../../network/identity/oauth/scopes.ts';
 import type { Route, Scope } from '../route.ts';
 import { invalidToken, MastodonError } from './errors.ts';
@@ -11,12 +13,17 @@ import { invalidToken, MastodonError } from './errors.ts';
  * @throws UNAUTHENTICATED
  */
 export async function authenticate(
-  { sessions }: NetworkServices,
+  services: NetworkServices,
   { scope, allowsAnonymous }: Pick<Route, 'scope' | 'allowsAnonymous'>,
   authorization: string | undefined,
 ): Promise<Session | null> {
   if (scope === null) return null;
-  const session = await findScopedSession(sessions, authorization);
+  const session = await findScopedSession(services.sessions, authorization).catch(async (error: unknown) => {
+    // An app that previews the site before anyone has logged in may send its own token, which has no user.
+    const token = allowsAnonymous && hasCode(error, 'UNAUTHENTICATED') && bearerTokenOf(authorization!);
+    if (token && (await findAppToken({ services }, token))) return null;
+    throw error;
+  });
   if (session === null && !allowsAnonymous) throw invalidToken();
   // Mastodon's scopes divide the writes differently: one of them covers both posts and direct messages.
   if (session?.scopes && !hasScope(session, scope))

@@ -69,7 +69,7 @@ export async function createAppToken(context: GatewayContext, { id, scopes }: Ap
   return token;
 }
 
-export async function findAppToken({ services }: GatewayContext, token: string): Promise<AppGrant | undefined> {
+export async function findAppToken({ services }: Pick<GatewayContext, 'services'>, token: string): Promise<AppGrant | undefined> {
   const [grant] = await services.database.query<AppGrant>({
     text: `with token as (${recordUse('app_tokens', 'token_hash = $1')} returning app_id),
         app as (${recordUse('apps', 'id in (select app_id from token)')})

@@ -4,6 +4,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { WebSocket } from 'ws';
 import { limits } from '../../../../src/config/limits.ts';
 import { gql, gqlResponse, register } from '../../../support/graphql-client.ts';
+import { quietOperation } from '../../../support/moderated-site.ts';
 import { allowAppMutation, requestAsApp, newApp } from '../../../support/oauth-app.ts';
 import { eventually } from '../../../support/wait-for.ts';
 import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
@@ -150,6 +151,22 @@ test('an app can register accounts with a client credentials token', async () =>
   expect((await tokenFor('push')).error).toBe('invalid_scope');
   await app.revoke(token);
   expect((await join('fay')).status).toBe(401);
+});
+
+test("an app's own token reads what a visitor can", async () => {
+  const app = await newApp(url, 'read');
+  const { access_token: token } = (await app.redeem({ grant_type: 'client_credentials' })).body;
+  const statusOf = async (path: string) => (await requestAsApp(url, `GET /api/v1/${path}`, token)).status;
+  const read = () => Promise.all(['trends/tags', 'directory', 'timelines/public', 'timelines/home'].map(statusOf));
+  expect(await read()).toEqual([200, 200, 200, 401]);
+  async function setMembersOnly(enabled: boolean): Promise<void> {
+    await system.runOperation({ job: 'members-only', arguments: { enabled } }, quietOperation);
+    await eventually(() => system.services.membersOnly.isOn === enabled, 'the gateway has the setting');
+  }
+  await setMembersOnly(true);
+  expect(await read().finally(() => setMembersOnly(false))).toEqual([401, 401, 401, 401]);
+  await app.revoke(token);
+  expect(await read()).toEqual([401, 401, 401, 401]);
 });
 
 test('app registration is rate limited per IP address', async () => {
