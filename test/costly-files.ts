@@ -85,7 +85,7 @@ export const costlyFiles: readonly (readonly string[])[] = [
     'network/instance/media/clips.slow',
     'network/integration/export/round-trip.slow',
     'network/integration/migration/updates.slow',
-    'network/legacy-rows.slow',
+    'network/unrecorded-rows.slow',
     'network/messaging/groups/groups',
     'simulation/graphql',
     'system/erasure-markers',

@@ -3,13 +3,13 @@ import { consumerJob } from './model/jobs/consume.ts';
 import type { Job, JobServices, ProjectionNodeServices } from './model/jobs/job.ts';
 import { features } from './registry.ts';
 import { retentionJob } from './retention.ts';
-import { legacyRowsJob } from './legacy-rows.ts';
+import { unrecordedRowsJob } from './unrecorded-rows.ts';
 
 const enabledFeatures = (config: Config) => features.filter(({ runsIf }) => runsIf?.(config) ?? true);
 
 /** In the order of the features' names. A feature's consumers come before its jobs. */
 export async function loadGatewayJobs(services: JobServices, config: Config): Promise<Job[]> {
-  const all: Job[] = [legacyRowsJob(services)];
+  const all: Job[] = [unrecordedRowsJob(services)];
   for (const { consumers = [], jobs } of enabledFeatures(config)) {
     for (const consumer of consumers) all.push(consumerJob(consumer, await (await consumer.steps()).steps(services), services));
     if (jobs) all.push(...(await (await jobs()).jobs(services, config)));

@@ -8,7 +8,7 @@ import { statisticsProjection } from '../projections/statistics/projection.ts';
 import { consumers, features } from './registry.ts';
 import { inWriteOrder } from '../projections/tables/write-order.ts';
 import type { StateTableSql } from '../projections/migrate-schema.ts';
-import { legacyRowsTable } from './model/legacy-rows/table.ts';
+import { unrecordedRowsTable } from './model/unrecorded-rows/table.ts';
 import { searchProjection } from './feeds/search/projection.ts';
 import { checkpointTableSqlOf } from './model/jobs/log-consumer.ts';
 import { postHiding } from './content/removals/hiding.ts';
@@ -35,7 +35,7 @@ export const projections: NonEmpty<Projection> = [networkProjection, statisticsP
 /** The SQL that creates the tables outside the log. */
 export const stateTableSql: readonly StateTableSql[] = [
   stateOriginTable,
-  legacyRowsTable,
+  unrecordedRowsTable,
   ...features.flatMap(({ state }) => state?.migrations ?? []),
   ...consumers.map(checkpointTableSqlOf),
 ];

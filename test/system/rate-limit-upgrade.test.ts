@@ -10,7 +10,7 @@ import { password } from '../support/lived-in/people.ts';
 import { tempDir } from '../support/temp-dir.ts';
 import { startWholeSystem, type WholeSystem } from '../support/whole-system.ts';
 import { loseDatabase } from '../support/user-settings.ts';
-import { pendingLegacyRows } from '../../src/network/legacy-rows.ts';
+import { describeUnrecordedRows } from '../../src/network/unrecorded-rows.ts';
 
 const pathOf = (path: string) => fileURLToPath(new URL(path, import.meta.url));
 const starling = async (...words: string[]) =>
@@ -29,7 +29,7 @@ async function withSystem<Result>(
   const system = await startWholeSystem({ ...settings, publicUrl: 'https://starling.example' });
   try {
     await system.caughtUp();
-    await expect.poll(() => pendingLegacyRows(system.services.database), { timeout: 30_000 }).toEqual([]);
+    await expect.poll(() => describeUnrecordedRows(system.services.database), { timeout: 30_000 }).toEqual([]);
     return await use(system);
   } finally {
     await system.stop();

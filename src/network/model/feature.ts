@@ -6,7 +6,7 @@ import type { NetworkServices } from './context.ts';
 import type { EventEffects } from './declarations/event-effects.ts';
 import type { Exporter } from './export/exporter.ts';
 import type { PublicEvent } from './declarations/public-event.ts';
-import type { LegacyRows } from './legacy-rows/legacy-rows.ts';
+import type { UnrecordedRows } from './unrecorded-rows/unrecorded-rows.ts';
 import type { StateTable } from './declarations/state-table.ts';
 import type { ReadModelTable } from './declarations/table.ts';
 import type { AnyFollowedSetting, AnySiteSetting } from './settings/site-setting.ts';
@@ -38,8 +38,8 @@ export interface FeatureParts {
   readonly functions?: readonly SqlFunction[];
   /** Tables outside the log, for secrets and for state that is not worth an event. List a table after the tables that it references. */
   readonly state?: { readonly migrations: readonly StateTableSql[]; readonly tables: readonly StateTable[] };
-  /** Moves the settings that earlier versions kept in state tables into the log. */
-  readonly legacyRows?: readonly LegacyRows<NetworkServices>[];
+  /** Moves the settings that are only in state tables into the log. */
+  readonly unrecordedRows?: readonly UnrecordedRows<NetworkServices>[];
   readonly settings?: readonly (AnySiteSetting | (AnySiteSetting & AnyFollowedSetting))[];
   /** Returns the stream of an event that belongs to neither a user nor a setting. */
   readonly systemStreamOf?: (event: DomainEvent) => StreamName | false;

@@ -8,7 +8,7 @@ import type { GatewayServices } from '../../gateway/context.ts';
 import { appendSystemEvent, type SystemStreamPorts } from './settings/system-stream.ts';
 
 // Email addresses, invitations and apps reach the log through a transactional outbox. A change is first a row of a state table, which the
-// same request then records as an event. Its `LegacyRows` record the rows that were left by a crash, an outage or an earlier version.
+// same request then records as an event. Its `UnrecordedRows` record the rows that were left by a crash, an outage or an earlier version.
 
 /** Writes the rows of an outbox to the log. */
 export interface OutboxRelay {

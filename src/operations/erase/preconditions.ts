@@ -2,7 +2,7 @@ import { unsupportedNodeWarnings } from '../../actors/cluster/unsupported-nodes.
 import { limits } from '../../config/limits.ts';
 import type { LogEditions } from '../../events/editions.ts';
 import type { EventLog } from '../../events/event-log.ts';
-import { legacyRowWarnings } from '../../network/legacy-rows.ts';
+import { unrecordedRowWarnings } from '../../network/unrecorded-rows.ts';
 import type { Node } from '../../node/node.ts';
 import { postgresFolder } from '../../platform/disk/data-directory.ts';
 import { freeBytes } from '../../platform/disk/disk-space.ts';
@@ -13,7 +13,7 @@ import { requireReadSide } from '../runtime/operation.ts';
 import { waitUntilReadable } from '../runtime/wait.ts';
 import { megabytes } from '../../text/megabytes.ts';
 
-const legacyRowsPollMs = 100;
+const unrecordedRowsPollMs = 100;
 
 export function requireEditions({ editions }: EventLog): LogEditions {
   if (editions) return editions;
@@ -27,18 +27,18 @@ export async function assertNoObstacle(node: Node): Promise<void> {
   const obstacle =
     unsupportedNodeWarnings(node.membership.members())[0] ??
     (await requireEditions(node.log).obstacle()) ??
-    (await describePendingLegacyRows(node)) ??
+    (await awaitUnrecordedRows(node)) ??
     (await lackOfSpace(node));
   if (obstacle !== undefined) throw new OperationFailed('ERASURE_BLOCKED', obstacle);
 }
 
 /** Waits briefly, because an email address or an invitation is also pending for a moment whenever it changes. */
-async function describePendingLegacyRows(node: Node): Promise<string | undefined> {
+async function awaitUnrecordedRows(node: Node): Promise<string | undefined> {
   const deadline = node.clock.monotonicMs() + limits.caughtUpTimeoutMs;
   for (;;) {
-    const [warning] = await legacyRowWarnings(requireReadSide(node).database);
+    const [warning] = await unrecordedRowWarnings(requireReadSide(node).database);
     if (warning === undefined || node.clock.monotonicMs() >= deadline) return warning;
-    await node.clock.sleep(legacyRowsPollMs);
+    await node.clock.sleep(unrecordedRowsPollMs);
   }
 }
 

@@ -7,7 +7,6 @@ import type { Position } from '../../events/position.ts';
 import { isRedacted } from '../../events/redaction.ts';
 import { generationOf } from '../../events/codec.ts';
 import { eventsAffecting, eventTypes } from '../../network/events.ts';
-import { legacyRowsGeneration } from '../../network/model/legacy-rows/legacy-rows.ts';
 import { imagesInEvent } from '../../network/instance/media/images-in-event.ts';
 import { isErasedImage } from '../../network/model/values/image.ts';
 import type { Handle } from '../../platform/handle.ts';
@@ -60,7 +59,10 @@ interface Omitted {
   hasMigration: boolean;
 }
 
-/** Their legacy rows are recorded without a command id by which to recognize them. */
+/** The generation of the events that replace the settings of 0.2.0. */
+const legacySettingsGeneration = 5;
+
+/** Their rows are recorded without a command id by which to recognize them. */
 const legacySettings = new Set<EventType>(['EmailAddressSet', 'InvitationCreated']);
 
 /** @throws {OperationFailed} if no commit is within the bounds. */
@@ -105,7 +107,7 @@ export async function surveyLog(
     digest.add(commit);
     for (const event of commit.events) {
       isUpgraded ||=
-        generationOf(event, eventTypes) >= legacyRowsGeneration && event.type !== 'EventErased' && commit.stream !== rewindsStream;
+        generationOf(event, eventTypes) >= legacySettingsGeneration && event.type !== 'EventErased' && commit.stream !== rewindsStream;
       if (event.type === 'UserRegistered') accounts.set(commit.stream, event.handle);
       if (event.type === 'ChannelCreated') accounts.set(commit.stream, 'channel' as Handle);
       if (event.type === 'ProfileChanged' && event.name !== undefined && isChannelId(streamOwner(commit.stream)!))

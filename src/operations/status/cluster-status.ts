@@ -4,7 +4,7 @@ import type { Config } from '../../config/config.ts';
 import type { Logger } from '../../platform/logger.ts';
 import { outboundWarnings } from '../../network/instance/outbound/gate.ts';
 import { missingExtensionWarnings } from '../../network/extension/rule/requirement.ts';
-import { legacyRowWarnings } from '../../network/legacy-rows.ts';
+import { unrecordedRowWarnings } from '../../network/unrecorded-rows.ts';
 import { stateLossWarnings } from '../../network/state-loss.ts';
 import { openDatabase } from '../../projections/postgres/pg-database.ts';
 import { readProjectionStatuses } from '../../projections/runner/statuses.ts';
@@ -119,7 +119,7 @@ export async function readClusterStatus(
       ...dependencyFailures.map(describeFailure),
       ...(database ? await unlessDamaged(federationWarnings(database, log), []) : []),
       ...(database ? await unlessDamaged(stateLossWarnings(database), []) : []),
-      ...(database ? await unlessDamaged(legacyRowWarnings(database), []) : []),
+      ...(database ? await unlessDamaged(unrecordedRowWarnings(database), []) : []),
       ...(backups?.continuous?.warnings ?? []),
     ];
     // This comes last, because the other checks may meet damage.

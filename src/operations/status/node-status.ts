@@ -7,7 +7,7 @@ import { readDependencyFailures, type DependencyFailure } from '../../network/in
 import type { Queryable } from '../../projections/postgres/database.ts';
 import { outboundWarnings } from '../../network/instance/outbound/gate.ts';
 import { missingExtensionWarnings } from '../../network/extension/rule/requirement.ts';
-import { legacyRowWarnings } from '../../network/legacy-rows.ts';
+import { unrecordedRowWarnings } from '../../network/unrecorded-rows.ts';
 import { stateLossWarnings } from '../../network/state-loss.ts';
 import type { Node } from '../../node/node.ts';
 import { readStatuses, withoutOptional } from '../../node/read-side.ts';
@@ -151,7 +151,7 @@ async function readNodeStatus(node: Node, context: OperationContext): Promise<St
     ...dependencyFailures.map(describeFailure),
     ...(node.readSide ? await unlessDamaged(federationWarnings(node.readSide.database, node.log), []) : []),
     ...(node.readSide ? await unlessDamaged(stateLossWarnings(node.readSide.database), []) : []),
-    ...(node.readSide ? await unlessDamaged(legacyRowWarnings(node.readSide.database), []) : []),
+    ...(node.readSide ? await unlessDamaged(unrecordedRowWarnings(node.readSide.database), []) : []),
     ...(backups?.continuous?.warnings ?? []),
   ];
   // This comes last, because the other checks may meet damage.

@@ -8,7 +8,7 @@ import { limits } from '../../../src/config/limits.ts';
 import { openEventFeed } from '../../../src/network/event-feed.ts';
 import { createAddressBook } from '../../../src/network/identity/email/address-book.ts';
 import { invitationIdOf } from '../../../src/network/identity/registration/invitations/codes.ts';
-import { pendingLegacyRows } from '../../../src/network/legacy-rows.ts';
+import { describeUnrecordedRows } from '../../../src/network/unrecorded-rows.ts';
 import { verifySystem } from '../../../src/operations/verify/verify-system.ts';
 import { postgresFolder } from '../../../src/platform/disk/data-directory.ts';
 import type { Handle } from '../../../src/platform/handle.ts';
@@ -44,7 +44,7 @@ const requestAppToken = async (pair: object) =>
   (await requestAsApp(url(), 'POST /oauth/token', '', { grant_type: 'client_credentials', ...pair })).status;
 const eventsOf = async (type: EventType) =>
   (await readAll(system.node.log)).flatMap(({ events }) => events.filter((event) => event.type === type));
-const pending = () => pendingLegacyRows(system.services.database);
+const pending = () => describeUnrecordedRows(system.services.database);
 
 async function withAddress(handle: string): Promise<string> {
   const token = await createUser(handle);

@@ -3,7 +3,7 @@ import { wordMuteCommands } from './commands.ts';
 import { filterErrors } from './errors.ts';
 import { filterEvents } from './events.ts';
 import { filterCommands } from './filter-commands.ts';
-import { legacyWordGroups } from './legacy-rows.ts';
+import { unrecordedWordGroups } from './unrecorded-rows.ts';
 import type { MutedWords } from './muted-words.ts';
 import { filterTables } from './tables.ts';
 
@@ -12,7 +12,7 @@ export const filtersFeature: Feature<'filters'> = {
   commands: [wordMuteCommands, filterCommands],
   errors: filterErrors,
   tables: filterTables,
-  legacyRows: [legacyWordGroups],
+  unrecordedRows: [unrecordedWordGroups],
   jobs: () => import('./jobs.ts'),
   resolvers: () => import('./resolvers.ts'),
   export: () => import('./export.ts'),

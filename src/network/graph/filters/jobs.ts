@@ -1,9 +1,9 @@
 import type { UserId } from '../../../events/ids.ts';
 import { isInactive } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/sql/live-schema.ts';
-import type { LegacyRowServices } from '../../model/legacy-rows/legacy-rows.ts';
-import { recordKeyNow } from '../../model/legacy-rows/record-keys.ts';
-import { legacyWordGroups } from './legacy-rows.ts';
+import type { UnrecordedRowServices } from '../../model/unrecorded-rows/unrecorded-rows.ts';
+import { recordKeyNow } from '../../model/unrecorded-rows/record-keys.ts';
+import { unrecordedWordGroups } from './unrecorded-rows.ts';
 import { muteSecondsMin } from '../relationships/mute-duration.ts';
 import type { Jobs, PeriodicJob } from '../../model/jobs/job.ts';
 import { expiryJob } from '../../model/jobs/expiry-job.ts';
@@ -19,7 +19,7 @@ const nextExpiries = `
 
 export const jobs: Jobs = (services) => [muteExpiry(services)];
 
-export function muteExpiry(services: LegacyRowServices): PeriodicJob {
+export function muteExpiry(services: UnrecordedRowServices): PeriodicJob {
   const { database, commands, clock } = services;
   return expiryJob(clock, {
     name: 'ends of mutes',
@@ -30,7 +30,7 @@ export function muteExpiry(services: LegacyRowServices): PeriodicJob {
     selectNext: () => database.query<{ owner: UserId; muted: UserId | null; word: string; due: number }>({ text: nextExpiries }),
     async expire({ owner, muted, word, due }) {
       // A word group would lose the keyword, whereas an expired filter keeps it.
-      if (muted === null) await recordKeyNow(services, legacyWordGroups, owner);
+      if (muted === null) await recordKeyNow(services, unrecordedWordGroups, owner);
       await commands.send(owner, muted === null ? { type: 'UnmuteWord', word, due } : { type: 'UnmuteUser', otherId: muted, due });
     },
   });

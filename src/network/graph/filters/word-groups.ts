@@ -4,7 +4,7 @@ import { hashToNumericId } from '../../model/values/numeric-ids.ts';
 import { toStablePattern } from './patterns.ts';
 
 // Before event generation 5, a filter was a titled group of muted words, stored in `app_notes`. Such a word group keeps working until
-// `legacy-rows.ts` turns it into a real filter with the same ids.
+// `unrecorded-rows.ts` turns it into a real filter with the same ids.
 
 export interface WordGroup {
   readonly id: string;

@@ -11,7 +11,7 @@ export const emailFeature: Feature<'email'> = {
   commands: [emailCommands],
   errors: emailErrors,
   tables: [emailAddresses],
-  legacyRows: [unrecordedAddresses],
+  unrecordedRows: [unrecordedAddresses],
   state: {
     migrations: [addressesTable, addressTrustColumn, addressOutbox],
     tables: [

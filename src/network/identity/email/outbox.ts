@@ -4,7 +4,7 @@ import type { Database, Queryable } from '../../../projections/postgres/database
 import { nearestLanguage } from '../../instance/mail/recipient.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import { recordOrDefer, type OutboxPorts } from '../../model/outbox-relay.ts';
-import type { LegacyRows } from '../../model/legacy-rows/legacy-rows.ts';
+import type { UnrecordedRows } from '../../model/unrecorded-rows/unrecorded-rows.ts';
 import type { ConfirmedAddress } from './events.ts';
 import { findAddress, isNotDeleted, isRecorded, latestAddresses } from './queries.ts';
 
@@ -51,7 +51,7 @@ export function recordAddress(ports: OutboxPorts, userId: UserId): Promise<void>
   });
 }
 
-export const unrecordedAddresses: LegacyRows<OutboxPorts> = {
+export const unrecordedAddresses: UnrecordedRows<OutboxPorts> = {
   description: 'email addresses',
   selectKeys: 'select user_id as key from starling.addresses',
   record: async (ports, userId) => void (await sendPending(ports, userId as UserId)),

@@ -11,8 +11,8 @@ export const appNotesTable: StateTableSql = {
     user_id uuid not null, kind text not null, name text not null, value jsonb not null, primary key (user_id, kind, name))`,
 };
 
-/** Finds the legacy rows without reading the markers. */
-export const legacyAppNotesIndex: StateTableSql = {
+/** Finds the unrecorded rows without reading the markers. */
+export const unrecordedAppNotesIndex: StateTableSql = {
   name: 'legacy notes of apps',
   schema: 'starling',
   sql: `create index if not exists app_notes_legacy on starling.app_notes (kind, user_id) where kind in ('posting', 'filter')`,

@@ -1,5 +1,5 @@
 import type { Feature } from '../../model/feature.ts';
-import { appNotesTable, legacyAppNotesIndex } from './app-state-table.ts';
+import { appNotesTable, unrecordedAppNotesIndex } from './app-state-table.ts';
 import { oauthEvents, appStreamOf } from './events.ts';
 import { unrecordedApps } from './outbox.ts';
 import { authorizedApps, oauthTables, appOutbox, idleAppColumns, codeRedemptionsTable } from './tables.ts';
@@ -8,9 +8,9 @@ import { keepRows } from '../../model/declarations/recovery.ts';
 export const oauthFeature: Feature<'oauth'> = {
   events: oauthEvents,
   tables: [authorizedApps],
-  legacyRows: [unrecordedApps],
+  unrecordedRows: [unrecordedApps],
   state: {
-    migrations: [oauthTables, idleAppColumns, appOutbox, codeRedemptionsTable, appNotesTable, legacyAppNotesIndex],
+    migrations: [oauthTables, idleAppColumns, appOutbox, codeRedemptionsTable, appNotesTable, unrecordedAppNotesIndex],
     tables: [
       {
         name: 'starling.apps',

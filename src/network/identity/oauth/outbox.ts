@@ -1,13 +1,13 @@
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import { recordOrDefer, type OutboxPorts } from '../../model/outbox-relay.ts';
-import type { LegacyRows } from '../../model/legacy-rows/legacy-rows.ts';
+import type { UnrecordedRows } from '../../model/unrecorded-rows/unrecorded-rows.ts';
 import { appStreamOf, type AppAuthorized } from './events.ts';
 
 // Anyone can register an app, so only permanent apps are recorded in the log (see `outbox-relay.ts`). The row in `starling.apps` stays,
 // because tokens reference it. An app never changes, so the row and the event cannot disagree.
 
-export const unrecordedApps: LegacyRows<OutboxPorts> = {
+export const unrecordedApps: UnrecordedRows<OutboxPorts> = {
   description: 'authorized apps',
   // Version 0.2.0 authorized apps without making them permanent, so only the session shows it.
   selectKeys: `select id as key from starling.apps where recorded is null

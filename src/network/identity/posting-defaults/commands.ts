@@ -4,7 +4,7 @@ import type { DefaultChosen } from './events.ts';
 import { onDefaultChosen, parseSetting, toEvent, toSetting, type Setting } from './setting.ts';
 
 interface PostingDefaultsState {
-  /** The defaults that have an event, which a legacy row must not overwrite. */
+  /** The defaults that have an event, which an unrecorded row must not overwrite. */
   chosenDefaults: Partial<Record<Setting['name'], true>> | null;
 }
 

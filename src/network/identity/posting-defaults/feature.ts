@@ -1,14 +1,14 @@
 import type { Feature } from '../../model/feature.ts';
 import { postingDefaultCommands } from './commands.ts';
 import { postingDefaultEvents } from './events.ts';
-import { legacyPostingDefaults } from './legacy-rows.ts';
+import { unrecordedPostingDefaults } from './unrecorded-rows.ts';
 import { postingDefaults } from './table.ts';
 
 export const postingDefaultsFeature: Feature<'postingDefaults'> = {
   events: postingDefaultEvents,
   commands: [postingDefaultCommands],
   tables: [postingDefaults],
-  legacyRows: [legacyPostingDefaults],
+  unrecordedRows: [unrecordedPostingDefaults],
   export: { noneBecause: 'other networks cannot import these settings' },
 };
 

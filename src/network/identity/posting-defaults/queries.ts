@@ -3,7 +3,7 @@ import { userStreamOf, type UserId } from '../../../events/ids.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import { isDefaultChosen } from './events.ts';
-import { legacyDefaults } from './legacy-rows.ts';
+import { unrecordedDefaults } from './unrecorded-rows.ts';
 import { parseSetting, toSetting, type Setting } from './setting.ts';
 
 // Both functions return the oldest setting first, so the last one with a given name applies.
@@ -11,7 +11,7 @@ import { parseSetting, toSetting, type Setting } from './setting.ts';
 export async function findSettings(db: Queryable, userId: UserId): Promise<Setting[]> {
   const rows = await db.query<Record<string, unknown>>({
     name: 'posting-defaults',
-    text: `select name, value, 0 as place from ${legacyDefaults} and user_id = $1
+    text: `select name, value, 0 as place from ${unrecordedDefaults} and user_id = $1
       union all select name, value::jsonb, place from ${live}.posting_defaults where user_id = $1 order by place`,
     values: [userId],
   });

@@ -2,8 +2,8 @@ import { viewerOf } from '../../../gateway/context.ts';
 import { sendCommand } from '../../../gateway/send-command.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';
 import { toResult, type Result } from '../../model/result.ts';
-import { recordKeyNow } from '../../model/legacy-rows/record-keys.ts';
-import { legacyPostingDefaults } from './legacy-rows.ts';
+import { recordKeyNow } from '../../model/unrecorded-rows/record-keys.ts';
+import { unrecordedPostingDefaults } from './unrecorded-rows.ts';
 import { findSettings, readSettingsFromLog } from './queries.ts';
 import { privacyName, type Privacy, type Setting } from './setting.ts';
 
@@ -33,7 +33,7 @@ export async function getPostingDefaults(context: Context, { exact = false } = {
 }
 
 export async function choosePostingDefault(context: Context, setting: Setting): Promise<Result> {
-  await recordKeyNow(context.services, legacyPostingDefaults, viewerOf(context));
+  await recordKeyNow(context.services, unrecordedPostingDefaults, viewerOf(context));
   return toResult(await sendCommand(context, { type: 'ChoosePostingDefault', ...setting }, null), 'value');
 }
 

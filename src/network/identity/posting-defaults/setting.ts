@@ -1,7 +1,7 @@
 import { isStorable } from '../../../actors/decider.ts';
 import type { DefaultChosen } from './events.ts';
 
-/** One posting default. Names and values are those of the legacy rows in `app_notes`, and of the Mastodon API. */
+/** One posting default. Names and values are those of the unrecorded rows in `app_notes`, and of the Mastodon API. */
 export type Setting =
   | { readonly name: 'privacy' | 'privacy when locked'; readonly value: Privacy }
   | { readonly name: 'sensitive'; readonly value: boolean }

@@ -18,7 +18,7 @@ export const registrationFeature: Feature<'registration'> = {
   commands: [admissionCommands],
   errors: registrationErrors,
   tables: invitationTables,
-  legacyRows: [unrecordedInvitations],
+  unrecordedRows: [unrecordedInvitations],
   state: {
     migrations: [registrationTables, originColumns, applicationOrder, invitationChannels],
     tables: [

@@ -5,7 +5,7 @@ import { rateLimitErrors } from './errors.ts';
 import { rateEvents } from './events.ts';
 import { rateLimitExemptions } from './exemptions.ts';
 import { exemptionInLogColumn, rateLimitUpgradeTable } from './upgrade-table.ts';
-import { legacyExemption } from './legacy-rows.ts';
+import { unrecordedExemption } from './unrecorded-rows.ts';
 import { recordedExemption } from './upgrade.ts';
 
 export const rateLimitsFeature: Feature<'rateLimits'> = {
@@ -28,7 +28,7 @@ export const rateLimitsFeature: Feature<'rateLimits'> = {
       },
     ],
   },
-  legacyRows: [legacyExemption],
+  unrecordedRows: [unrecordedExemption],
   settings: [recordedExemption],
   export: { noneBecause: "it is the staff's record" },
 };

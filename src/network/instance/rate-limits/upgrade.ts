@@ -4,7 +4,7 @@ import { upgradeExemptionStream } from './events.ts';
 import { SiteSetting } from '../../model/settings/site-setting.ts';
 
 // On some sites, an earlier upgrade exempted the accounts that predate rate limits, until the operator sets --rates. Nothing grants this
-// exemption any more. It ends before the node may append, so the end is a row first. `legacy-rows.ts` records it, and the row remains as a cache.
+// exemption any more. It ends before the node may append, so the end is a row first. `unrecorded-rows.ts` records it, and the row remains as a cache.
 
 /** Undefined while nothing is recorded. */
 export const recordedExemption = new SiteSetting({

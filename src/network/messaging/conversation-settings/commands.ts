@@ -7,7 +7,7 @@ import { parseConversationId, parseMessageId, type ConversationId, type MessageI
 // The gateway checks that the user is a member of the conversation, and that the command changes something.
 
 interface ConversationsState {
-  /** The conversations that have an event, which a legacy row must not overwrite. */
+  /** The conversations that have an event, which an unrecorded row must not overwrite. */
   configuredConversations: IdSet | undefined;
 }
 

@@ -1,7 +1,7 @@
 import type { Feature } from '../../model/feature.ts';
 import { conversationCommands } from './commands.ts';
 import { conversationEvents } from './events.ts';
-import { legacyConversations } from './legacy-rows.ts';
+import { unrecordedConversations } from './unrecorded-rows.ts';
 import { acceptedConversations, archivedConversations, mutedConversations } from './tables.ts';
 
 /** Muted, archived and accepted conversations. Their GraphQL operations are in `direct-messages`. */
@@ -10,7 +10,7 @@ export const conversationSettingsFeature: Feature<'conversationSettings'> = {
   hidesEvents: true,
   commands: [conversationCommands],
   tables: [mutedConversations, archivedConversations, acceptedConversations],
-  legacyRows: [legacyConversations],
+  unrecordedRows: [unrecordedConversations],
   export: { noneBecause: 'other networks cannot import these settings' },
 };
 

@@ -1,7 +1,7 @@
 import type { Context } from '../../model/context.ts';
-import { recordKeyNow } from '../../model/legacy-rows/record-keys.ts';
+import { recordKeyNow } from '../../model/unrecorded-rows/record-keys.ts';
 import { parseUpTo, recordSetting, updateMarkers, type MarkerInput, type MarkerResult } from '../direct-messages/service/markers.ts';
-import { legacyConversations } from './legacy-rows.ts';
+import { unrecordedConversations } from './unrecorded-rows.ts';
 import { findArchiveMarker, findMessageToArchive, findMuteState } from './queries.ts';
 
 export interface MuteConversationInput {
@@ -13,7 +13,7 @@ export function archiveConversation(context: Context, input: MarkerInput): Promi
   const { services } = context;
   return updateMarkers(context, input.id, async (viewerId, { id: conversationId }) => {
     const upTo = parseUpTo(context, input.upTo);
-    await recordKeyNow(services, legacyConversations, viewerId);
+    await recordKeyNow(services, unrecordedConversations, viewerId);
     const messageId = await findMessageToArchive(services.database, viewerId, conversationId, upTo);
     return messageId && recordSetting(context, { type: 'ArchiveConversation', conversationId, messageId });
   });
@@ -22,7 +22,7 @@ export function archiveConversation(context: Context, input: MarkerInput): Promi
 export function muteConversation(context: Context, { id, muted }: MuteConversationInput): Promise<MarkerResult> {
   const { services } = context;
   return updateMarkers(context, id, async (viewerId, found) => {
-    await recordKeyNow(services, legacyConversations, viewerId);
+    await recordKeyNow(services, unrecordedConversations, viewerId);
     const before = await findMuteState(services.database, viewerId, found.id, found.place);
     if (before.muted === muted) return undefined;
     return recordSetting(context, { type: 'MuteConversation', conversationId: found.id, muted, unarchive: before.outdatedMarker });
@@ -32,7 +32,7 @@ export function muteConversation(context: Context, { id, muted }: MuteConversati
 export function unarchiveConversation(context: Context, { id }: { readonly id: string }): Promise<MarkerResult> {
   const { services } = context;
   return updateMarkers(context, id, async (viewerId, { id: conversationId }) => {
-    await recordKeyNow(services, legacyConversations, viewerId);
+    await recordKeyNow(services, unrecordedConversations, viewerId);
     const messageId = await findArchiveMarker(services.database, viewerId, conversationId);
     return messageId && recordSetting(context, { type: 'UnarchiveConversation', conversationId, messageId });
   });

@@ -2,7 +2,7 @@ import type { Feature } from '../../model/feature.ts';
 import { messageCommands } from './commands.ts';
 import { directMessageErrors } from './errors.ts';
 import { messageEvents, type MessageId } from './events.ts';
-import { conversationMarksTable, legacyMarksIndex } from './state-tables.ts';
+import { conversationMarksTable, unrecordedMarksIndex } from './state-tables.ts';
 import { messageTables } from './tables.ts';
 import type { MessageWatchers } from './watchers.ts';
 import { clampPositions } from '../../model/declarations/recovery.ts';
@@ -14,7 +14,7 @@ export const directMessagesFeature: Feature<'directMessages'> = {
   errors: directMessageErrors,
   tables: messageTables,
   state: {
-    migrations: [conversationMarksTable, legacyMarksIndex],
+    migrations: [conversationMarksTable, unrecordedMarksIndex],
     tables: [
       {
         name: 'starling.conversation_marks',

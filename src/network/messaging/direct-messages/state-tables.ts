@@ -15,8 +15,8 @@ export const conversationMarksTable: StateTableSql = {
     primary key (user_id, conversation))`,
 };
 
-/** Finds the legacy rows without reading the markers. */
-export const legacyMarksIndex: StateTableSql = {
+/** Finds the unrecorded rows without reading the markers. */
+export const unrecordedMarksIndex: StateTableSql = {
   name: 'legacy conversation marks',
   schema: 'starling',
   sql: 'create index if not exists conversation_marks_legacy on starling.conversation_marks (user_id) where muted or archived is not null',

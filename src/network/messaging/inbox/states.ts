@@ -1,7 +1,7 @@
 import { live } from '../../model/sql/live-schema.ts';
 import { isListed } from './rows-sql.ts';
 
-// Combines rows of `inbox` with the read markers, which are not in the log. `marks.archived` and `marks.muted` are set only in legacy rows.
+// Combines rows of `inbox` with the read markers, which are not in the log. `marks.archived` and `marks.muted` are set only in unrecorded rows.
 // They can hide a conversation but never reveal one, so queries select by the indexed columns first.
 
 /** `offset 0` keeps this one index lookup for each row. */

@@ -2,7 +2,7 @@ import type { Feature } from '../../model/feature.ts';
 import { trackerCommands } from './commands.ts';
 import { trackerErrors } from './errors.ts';
 import { trackerEvents } from './events.ts';
-import { legacyTrackers } from './legacy-rows.ts';
+import { unrecordedTrackers } from './unrecorded-rows.ts';
 import type { Source, SourceRef } from './message.ts';
 import type { TrackerStore } from './store.ts';
 import { inLogColumn, trackerDefinitions, trackerTables } from './tables.ts';
@@ -14,7 +14,7 @@ export const trackersFeature: Feature<'trackers'> = {
   commands: [trackerCommands],
   errors: trackerErrors,
   tables: [trackerDefinitions],
-  legacyRows: [legacyTrackers],
+  unrecordedRows: [unrecordedTrackers],
   state: {
     migrations: [trackerTables, inLogColumn],
     tables: [

@@ -88,7 +88,7 @@ create index if not exists messages_by_author on trackers.messages using hash (a
 
 export const trackerTables: StateTableSql = { name: 'trackers', schema: 'trackers', sql: create };
 
-/** Rows from earlier versions get the default, which marks them as legacy rows. */
+/** Rows from earlier versions get the default, which marks them as unrecorded rows. */
 export const inLogColumn: StateTableSql = {
   name: 'trackers in the log',
   schema: 'trackers',

@@ -14,7 +14,7 @@ import { tempDir } from '../../../support/temp-dir.ts';
 import { eventually } from '../../../support/wait-for.ts';
 import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
 import { readZip } from '../../../support/zip.ts';
-import { storeWordGroups } from '../../../support/legacy-rows.ts';
+import { storeWordGroups } from '../../../support/unrecorded-rows.ts';
 import { startJob } from '../../../support/run-job.ts';
 
 let system: WholeSystem;

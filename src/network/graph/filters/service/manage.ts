@@ -5,11 +5,11 @@ import { asOneAction, viewerOf } from '../../../../gateway/context.ts';
 import type { Context } from '../../../model/context.ts';
 import { waitForLogTail, waitForAtLeast, type AtLeast } from '../../../model/read-your-writes.ts';
 import { fail, toResult, type Result } from '../../../model/result.ts';
-import { recordKeyNow } from '../../../model/legacy-rows/record-keys.ts';
+import { recordKeyNow } from '../../../model/unrecorded-rows/record-keys.ts';
 import { applyInput, hashInput, newId, type FilterInput } from '../apply-input.ts';
 import { filterContexts, isFilterId, type Filter } from '../filter.ts';
 import { conversionCommand, exclusiveWordsOf, listFilters, plainFilter, type ListedFilter } from '../list-filters.ts';
-import { legacyWordGroups } from '../legacy-rows.ts';
+import { unrecordedWordGroups } from '../unrecorded-rows.ts';
 import { idFromCommand, type CommandId } from '../../../../events/ids.ts';
 
 /** The filter is missing only after a retry, if it has been deleted since. */
@@ -42,7 +42,7 @@ export async function updateFilter(context: Context, id: string, input: FilterIn
   const action = asOneAction(context);
   const update = () => save(action, updateCommand(before, filter, hashInput(input)), filter, input);
   if (listed.storedAs === 'filter') return update();
-  await recordKeyNow(services, legacyWordGroups, viewerOf(context));
+  await recordKeyNow(services, unrecordedWordGroups, viewerOf(context));
   const converted = await convertMutedWord(action, listed, all);
   return converted.ok ? update() : converted;
 }
@@ -52,7 +52,7 @@ export async function deleteFilter(context: Context, id: string, commandId?: str
   const listed = all.find((each) => each.id === id);
   // Only the actor recognizes a retry of a deletion that has succeeded.
   if (!listed && !(commandId && isFilterId(id))) return fail('filter-not-found', 'id');
-  await recordKeyNow(context.services, legacyWordGroups, viewerOf(context));
+  await recordKeyNow(context.services, unrecordedWordGroups, viewerOf(context));
   const action = asOneAction(context);
   // Converting a muted word first makes the deletion safe to retry. That fails if the user has too many filters.
   if (listed && !(await convertMutedWord(action, listed, all)).ok) return unmuteWords(action, exclusiveWordsOf(listed, all), commandId);

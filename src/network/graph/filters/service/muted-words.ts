@@ -4,11 +4,11 @@ import { asOneAction, viewerOf, type CommandResult } from '../../../../gateway/c
 import type { Context } from '../../../model/context.ts';
 import { waitForAtLeast, type AtLeast } from '../../../model/read-your-writes.ts';
 import { fail, toResult, type Result } from '../../../model/result.ts';
-import { recordKeyNow } from '../../../model/legacy-rows/record-keys.ts';
+import { recordKeyNow } from '../../../model/unrecorded-rows/record-keys.ts';
 import { checkStorable } from '../../../model/values/storable.ts';
 import { parseDuration } from '../../relationships/mute-duration.ts';
 import { actsAsMutedWord, isActive } from '../filter.ts';
-import { legacyWordGroups } from '../legacy-rows.ts';
+import { unrecordedWordGroups } from '../unrecorded-rows.ts';
 import { parseMutedWord } from '../parse-word.ts';
 import { toPattern } from '../patterns.ts';
 import { findPatternPositions, findRules } from '../queries.ts';
@@ -41,8 +41,8 @@ async function changeMutedWord(context: Context, type: 'MuteWord' | 'UnmuteWord'
   const valid = parseMutedWord(input.word);
   if (typeof valid === 'string') return fail(valid, 'word');
   const command = { type, word: valid.word, ...parseDuration(input.seconds, context.services.clock) };
-  // Otherwise, the job that records legacy rows could copy the word into a filter after this change.
-  await recordKeyNow(context.services, legacyWordGroups, viewerId);
+  // Otherwise, the job that records unrecorded rows could copy the word into a filter after this change.
+  await recordKeyNow(context.services, unrecordedWordGroups, viewerId);
   const action = asOneAction(context);
   const reply = await sendCommand(action, command, input.commandId);
   const last = type === 'UnmuteWord' && reply.accepted ? await removeFromFilters(action, valid.word, reply.position) : undefined;

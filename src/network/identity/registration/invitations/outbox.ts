@@ -4,7 +4,7 @@ import { apiError } from '../../../../gateway/errors.ts';
 import type { Queryable } from '../../../../projections/postgres/database.ts';
 import { live } from '../../../model/sql/live-schema.ts';
 import type { OutboxPorts } from '../../../model/outbox-relay.ts';
-import type { LegacyRows } from '../../../model/legacy-rows/legacy-rows.ts';
+import type { UnrecordedRows } from '../../../model/unrecorded-rows/unrecorded-rows.ts';
 import { invitationIdOf, invitationIdSql } from './codes.ts';
 import { invitationStreamOf, type InvitationCreated } from './events.ts';
 
@@ -24,7 +24,7 @@ const unrecordedUses = `select unnest(pending.used_by) except ${recordedUses(pen
 const isRecorded = `(${isEndRecorded}
   or (expires_at > 0 and exists (select from ${live}.invitations where id = ${pendingId}) and not exists (${unrecordedUses})))`;
 
-export const unrecordedInvitations: LegacyRows<OutboxPorts> = {
+export const unrecordedInvitations: UnrecordedRows<OutboxPorts> = {
   description: 'invitations',
   selectKeys: 'select code as key from starling.invitations',
   record: recordInvitation,

@@ -4,10 +4,10 @@ import { viewerOf } from '../../../../gateway/context.ts';
 import { parseClientCommandId, sendCommand } from '../../../../gateway/send-command.ts';
 import type { Context } from '../../../model/context.ts';
 import { fail, type Failure, type IdempotentInput, type Result } from '../../../model/result.ts';
-import { recordKeyNow } from '../../../model/legacy-rows/record-keys.ts';
+import { recordKeyNow } from '../../../model/unrecorded-rows/record-keys.ts';
 import { checkStorable } from '../../../model/values/storable.ts';
 import type { TrackerDefinition } from '../events.ts';
-import { legacyTrackers } from '../legacy-rows.ts';
+import { unrecordedTrackers } from '../unrecorded-rows.ts';
 import { parseKeywords } from '../matcher.ts';
 import type { SourceType } from '../message.ts';
 import { startCollecting, stopCollecting } from '../progress.ts';
@@ -51,7 +51,7 @@ export async function stopTracker(context: Context, input: { readonly id: string
   const before = await getTracker(context, input.id);
   if (before === null) return fail('tracker-not-found', 'id');
   const [trackerId, stoppedAt] = [before.id, Math.floor(services.clock.now())];
-  await recordKeyNow(services, legacyTrackers, owner);
+  await recordKeyNow(services, unrecordedTrackers, owner);
   const reply = await sendCommand(context, { type: 'StopTracker', trackerId, stoppedAt }, null);
   if (!reply.accepted) return fail(reply.rejection);
   await services.database.transaction({}, (db) => stopCollecting(db, trackerId, stoppedAt));
@@ -61,7 +61,7 @@ export async function stopTracker(context: Context, input: { readonly id: string
 async function launch(context: Context, tracker: TrackerDefinition, commandId: CommandId, cursor: string): Promise<Failure | void> {
   const { services } = context;
   const owner = viewerOf(context);
-  await recordKeyNow(services, legacyTrackers, owner);
+  await recordKeyNow(services, unrecordedTrackers, owner);
   const reply = await sendCommand(context, { type: 'LaunchTracker', tracker }, commandId);
   if (!reply.accepted) return reply.rejection === 'command-id-reused' ? fail(reply.rejection, 'commandId') : fail(reply.rejection);
   return services.database.transaction({}, (db) => startCollecting(db, { ...tracker, owner, commandId }, cursor));

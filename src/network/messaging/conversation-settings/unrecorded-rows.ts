@@ -1,6 +1,6 @@
 import { live } from '../../model/sql/live-schema.ts';
-import type { LegacyRows } from '../../model/legacy-rows/legacy-rows.ts';
-import { sendLegacyRowCommand } from '../../model/legacy-rows/send-command.ts';
+import type { UnrecordedRows } from '../../model/unrecorded-rows/unrecorded-rows.ts';
+import { sendRowCommand } from '../../model/unrecorded-rows/send-command.ts';
 import type { ConversationSettings } from './commands.ts';
 
 const hasSettings = '(muted or archived is not null)';
@@ -13,12 +13,12 @@ const selectSettings = `select conversation as "conversationId", muted, case whe
       where (mine.user_id, mine.id) = (marks.user_id, marks.conversation) and sent.place = marks.archived)) end as "archivedUpTo"
   from starling.conversation_marks marks where user_id = $1 and ${hasSettings}`;
 
-export const legacyConversations: LegacyRows = {
+export const unrecordedConversations: UnrecordedRows = {
   description: 'muted and archived conversations',
   selectKeys: `select user_id as key from starling.conversation_marks where ${hasSettings}`,
   async record(services, userId) {
     for (const row of await services.database.query<ConversationSettings>({ text: selectSettings, values: [userId] }))
-      await sendLegacyRowCommand(services, userId, { type: 'MigrateConversation', ...row, byOperator: true }, row.conversationId);
+      await sendRowCommand(services, userId, { type: 'MigrateConversation', ...row, byOperator: true }, row.conversationId);
   },
   clear: `update starling.conversation_marks set muted = false, archived = null where user_id = any($1) and ${hasSettings}`,
 };

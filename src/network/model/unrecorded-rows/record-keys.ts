@@ -1,13 +1,13 @@
 import { waitForLogTail } from '../read-your-writes.ts';
-import type { LegacyRowServices, LegacyRows } from './legacy-rows.ts';
+import type { UnrecordedRowServices, UnrecordedRows } from './unrecorded-rows.ts';
 
-/** Records the rows of one key ahead of the background task. Afterwards the key has no legacy rows, and the read model has their events. */
-export async function recordKeyNow<Services extends LegacyRowServices>(
+/** Records the rows of one key ahead of the background task. Afterwards the key has no unrecorded rows, and the read model has their events. */
+export async function recordKeyNow<Services extends UnrecordedRowServices>(
   services: Services,
-  kind: LegacyRows<Services>,
+  kind: UnrecordedRows<Services>,
   key: string,
 ): Promise<void> {
-  const text = `select from (${kind.selectKeys}) legacy where key = $1 limit 1`;
+  const text = `select from (${kind.selectKeys}) unrecorded where key = $1 limit 1`;
   if ((await services.database.query({ text, values: [key] })).length > 0) await recordKeys(services, kind, [key]);
 }
 
@@ -15,9 +15,9 @@ export async function recordKeyNow<Services extends LegacyRowServices>(
  * Moves the rows of some keys into the log.
  * @throws the first failure, after recording the other keys. The rows of a failed key remain.
  */
-export async function recordKeys<Services extends LegacyRowServices>(
+export async function recordKeys<Services extends UnrecordedRowServices>(
   services: Services,
-  { record, clear }: LegacyRows<Services>,
+  { record, clear }: UnrecordedRows<Services>,
   keys: readonly string[],
 ): Promise<void> {
   // `record` may consult the read model.

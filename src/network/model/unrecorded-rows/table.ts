@@ -1,7 +1,7 @@
 import type { StateTableSql } from '../../../projections/migrate-schema.ts';
 
-/** Versions 0.3.0 and 0.4.0 used the row as a lock. Now the table only shows that the database has the columns of all legacy rows. */
-export const legacyRowsTable: StateTableSql = {
+/** Nothing reads the row. The table only shows that the database has the columns of all unrecorded rows. */
+export const unrecordedRowsTable: StateTableSql = {
   name: 'migration of legacy rows',
   schema: 'starling',
   sql: `

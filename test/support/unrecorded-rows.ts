@@ -14,8 +14,8 @@ interface Owner {
 }
 
 /** Holds up the migration during `work`, on every gateway in this process. */
-export async function withLegacyRowsHeld<Result>(work: () => Promise<Result>): Promise<Result> {
-  const migrations = features.flatMap(({ legacyRows = [] }) => legacyRows);
+export async function withUnrecordedRowsHeld<Result>(work: () => Promise<Result>): Promise<Result> {
+  const migrations = features.flatMap(({ unrecordedRows = [] }) => unrecordedRows);
   const originals = migrations.map(({ record }) => record);
   const working = Promise.resolve().then(work);
   for (const [index, migration] of migrations.entries()) {

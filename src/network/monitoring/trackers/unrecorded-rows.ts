@@ -1,10 +1,10 @@
-import type { LegacyRows } from '../../model/legacy-rows/legacy-rows.ts';
-import { sendLegacyRowCommand } from '../../model/legacy-rows/send-command.ts';
+import type { UnrecordedRows } from '../../model/unrecorded-rows/unrecorded-rows.ts';
+import { sendRowCommand } from '../../model/unrecorded-rows/send-command.ts';
 import type { TrackerDefinition } from './events.ts';
 
 const milliseconds = (time: string) => `floor(extract(epoch from ${time}) * 1000)::float8`;
 
-export const legacyTrackers: LegacyRows = {
+export const unrecordedTrackers: UnrecordedRows = {
   description: 'trackers',
   selectKeys: 'select owner as key from trackers.trackers where not in_log',
   async record(services, owner) {
@@ -15,7 +15,7 @@ export const legacyTrackers: LegacyRows = {
       values: [owner],
     });
     for (const { stoppedAt, ...tracker } of rows)
-      await sendLegacyRowCommand(services, owner, { type: 'MigrateTracker', tracker, stoppedAt, byOperator: true }, tracker.trackerId);
+      await sendRowCommand(services, owner, { type: 'MigrateTracker', tracker, stoppedAt, byOperator: true }, tracker.trackerId);
   },
   clear: 'update trackers.trackers set in_log = true where owner = any($1) and not in_log',
 };

@@ -3,15 +3,15 @@ import type { CommandId, UserId } from '../../../events/ids.ts';
 import { apiError, retryAfterMs } from '../../../gateway/errors.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
 import type { OperatorFlag } from '../values/operator-flag.ts';
-import type { LegacyRowServices } from './legacy-rows.ts';
+import type { UnrecordedRowServices } from './unrecorded-rows.ts';
 
 /**
- * Sends a command that records a legacy row. It bypasses rate limits, and needs `byOperator` to reach suspended accounts. `rowId`
+ * Sends a command that records an unrecorded row. It bypasses rate limits, and needs `byOperator` to reach suspended accounts. `rowId`
  * distinguishes the rows of one user. It becomes part of the command id, so it must not be personal data.
  * @throws unless the row can be removed.
  */
-export async function sendLegacyRowCommand(
-  { commands }: Pick<LegacyRowServices, 'commands'>,
+export async function sendRowCommand(
+  { commands }: Pick<UnrecordedRowServices, 'commands'>,
   userId: string,
   command: Command & Required<OperatorFlag>,
   rowId = '',

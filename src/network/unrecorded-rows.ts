@@ -1,13 +1,13 @@
 import type { Queryable } from '../projections/postgres/database.ts';
 import type { NetworkServices } from './model/context.ts';
-import { recordKeys } from './model/legacy-rows/record-keys.ts';
-import type { LegacyRows } from './model/legacy-rows/legacy-rows.ts';
+import { recordKeys } from './model/unrecorded-rows/record-keys.ts';
+import type { UnrecordedRows } from './model/unrecorded-rows/unrecorded-rows.ts';
 import { features } from './registry.ts';
 import type { PeriodicJob } from './model/jobs/job.ts';
 
-// Moves the legacy rows of all features into the log. `model/legacy-rows/legacy-rows.ts` describes how.
+// Moves the unrecorded rows of all features into the log. `model/unrecorded-rows/unrecorded-rows.ts` describes how.
 
-const kinds = features.flatMap(({ legacyRows = [] }) => legacyRows);
+const kinds = features.flatMap(({ unrecordedRows = [] }) => unrecordedRows);
 
 /** The keys of a batch are recorded concurrently, and share the database pool with requests. */
 const keysPerBatch = 50;
@@ -17,7 +17,7 @@ const retryMs = 5_000;
 const idleMs = 60_000;
 
 /** Describes the settings that exist only in the database so far. The list is empty once all of them are in the log. */
-export async function pendingLegacyRows(db: Queryable): Promise<string[]> {
+export async function describeUnrecordedRows(db: Queryable): Promise<string[]> {
   // No node of this version has opened the database yet, so it may lack the tables and columns.
   if ((await db.query({ text: `select where to_regclass('starling.row_migration') is null` })).length > 0) {
     const isEmpty = (await db.query({ text: `select where to_regnamespace('starling') is null` })).length > 0;
@@ -25,12 +25,12 @@ export async function pendingLegacyRows(db: Queryable): Promise<string[]> {
   }
   const pending: string[] = [];
   for (const { description, selectKeys } of kinds)
-    if ((await db.query({ text: `select from (${selectKeys}) legacy limit 1` })).length > 0) pending.push(description);
+    if ((await db.query({ text: `select from (${selectKeys}) unrecorded limit 1` })).length > 0) pending.push(description);
   return pending;
 }
 
-export async function legacyRowWarnings(db: Queryable): Promise<string[]> {
-  const pending = await pendingLegacyRows(db);
+export async function unrecordedRowWarnings(db: Queryable): Promise<string[]> {
+  const pending = await describeUnrecordedRows(db);
   if (pending.length === 0) return [];
   return [
     `some settings are not in the event log yet, and would be lost with the database: ${pending.join('; ')}. ` +
@@ -38,10 +38,10 @@ export async function legacyRowWarnings(db: Queryable): Promise<string[]> {
   ];
 }
 
-export function legacyRowsJob(services: NetworkServices): PeriodicJob {
+export function unrecordedRowsJob(services: NetworkServices): PeriodicJob {
   const failure = 'could not migrate settings from the database to the event log; retrying every few seconds';
   return {
-    name: 'migration of legacy rows',
+    name: 'unrecorded rows',
     sends: false,
     firstMs: 0,
     intervalMs: retryMs,
@@ -52,7 +52,7 @@ export function legacyRowsJob(services: NetworkServices): PeriodicJob {
 
 /** Returns the milliseconds until the next round. */
 async function recordPending(services: NetworkServices, signal: AbortSignal): Promise<number> {
-  const pending = await pendingLegacyRows(services.database);
+  const pending = await describeUnrecordedRows(services.database);
   if (pending.length === 0) return services.clock.sleep(idleMs, signal).then(() => 0);
   // After an upgrade, the read models are rebuilt first.
   const tail = await services.logTail();
@@ -65,12 +65,12 @@ async function recordPending(services: NetworkServices, signal: AbortSignal): Pr
 }
 
 /** Returns the failures instead of throwing them, so that one bad row cannot hold up the others. */
-async function recordKind(services: NetworkServices, kind: LegacyRows<NetworkServices>, signal: AbortSignal): Promise<unknown[]> {
+async function recordKind(services: NetworkServices, kind: UnrecordedRows<NetworkServices>, signal: AbortSignal): Promise<unknown[]> {
   const failures: unknown[] = [];
   let after: string[] = [];
   while (!signal.aborted) {
     const rows = await services.database.query<{ key: string }>({
-      text: `select distinct key from (${kind.selectKeys}) legacy ${after.length > 0 ? 'where key > $1' : ''} order by key limit ${keysPerBatch}`,
+      text: `select distinct key from (${kind.selectKeys}) unrecorded ${after.length > 0 ? 'where key > $1' : ''} order by key limit ${keysPerBatch}`,
       values: after,
     });
     if (rows.length === 0) break;

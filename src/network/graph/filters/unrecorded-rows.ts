@@ -1,9 +1,9 @@
 import type { UserId } from '../../../events/ids.ts';
-import type { LegacyRows } from '../../model/legacy-rows/legacy-rows.ts';
-import { sendLegacyRowCommand } from '../../model/legacy-rows/send-command.ts';
+import type { UnrecordedRows } from '../../model/unrecorded-rows/unrecorded-rows.ts';
+import { sendRowCommand } from '../../model/unrecorded-rows/send-command.ts';
 import { exclusiveWordsOf, listFilters, plainFilter } from './list-filters.ts';
 
-export const legacyWordGroups: LegacyRows = {
+export const unrecordedWordGroups: UnrecordedRows = {
   description: 'filters of Mastodon apps',
   selectKeys: `select user_id as key from starling.app_notes where kind = 'filter'`,
   async record(services, userId) {
@@ -11,7 +11,7 @@ export const legacyWordGroups: LegacyRows = {
     for (const [index, group] of groups.entries()) {
       // A word that several groups share stays muted until the last of them is a filter.
       const replacedWords = exclusiveWordsOf(group, groups.slice(index));
-      await sendLegacyRowCommand(
+      await sendRowCommand(
         services,
         userId,
         { type: 'MigrateFilter', filter: plainFilter(group), replacedWords, byOperator: true },

@@ -1,18 +1,16 @@
 import type { GatewayServices } from '../../../gateway/context.ts';
 
-// Version 0.2.0 kept some settings only in state tables. Each of these legacy rows is recorded as events, and removed when the read model
-// has them. Code that changes such a setting first calls `recordKeyNow`, so a row is never newer than an event.
+// An unrecorded row holds a setting that is in a state table, but not yet in the log. A crash can leave one in an outbox (see
+// `outbox-relay.ts`), and the data of 0.2.0 has many. Each is recorded as events, and removed when the read model has them. Code that
+// changes such a setting without an outbox first calls `recordKeyNow`, so a row is never newer than an event.
 //
 // The remaining rows are the only record of progress, so the work resumes after a crash, and starts again after an old backup is
-// restored. A query must read the read model and the legacy rows in one statement, or else read the rows first.
+// restored. A query must read the read model and the unrecorded rows in one statement, or else read the rows first.
 
-/** The generation of the events that replace legacy rows. */
-export const legacyRowsGeneration = 5;
+export type UnrecordedRowServices = Pick<GatewayServices, 'database' | 'commands' | 'caughtUp' | 'logId' | 'logTail' | 'clock'>;
 
-export type LegacyRowServices = Pick<GatewayServices, 'database' | 'commands' | 'caughtUp' | 'logId' | 'logTail' | 'clock'>;
-
-/** Moves one kind of legacy rows into the log. List it under `legacyRows` in `feature.ts`. */
-export interface LegacyRows<Services = LegacyRowServices> {
+/** Moves one kind of unrecorded rows into the log. List it under `unrecordedRows` in `feature.ts`. */
+export interface UnrecordedRows<Services = UnrecordedRowServices> {
   /** A noun phrase for `starling status`. */
   readonly description: string;
   /** SQL that selects an indexed column `key` from the remaining rows. Rows with the same key, such as a user id, are recorded together. */
@@ -24,6 +22,6 @@ export interface LegacyRows<Services = LegacyRowServices> {
    * version has to ensure that, because actors forget old command ids and erasure removes them.
    */
   readonly record: (services: Services, key: string) => Promise<void>;
-  /** SQL that removes the legacy values of the keys in the array `$1`, so that `selectKeys` no longer finds them. */
+  /** SQL that removes the unrecorded values of the keys in the array `$1`, so that `selectKeys` no longer finds them. */
   readonly clear: string;
 }

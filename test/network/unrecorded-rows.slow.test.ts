@@ -2,13 +2,13 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { limits } from '../../src/config/limits.ts';
 import { userStreamOf, type UserId } from '../../src/events/ids.ts';
-import { recordKeys } from '../../src/network/model/legacy-rows/record-keys.ts';
+import { recordKeys } from '../../src/network/model/unrecorded-rows/record-keys.ts';
 import { features } from '../../src/network/registry.ts';
-import { pendingLegacyRows, legacyRowsJob } from '../../src/network/legacy-rows.ts';
+import { describeUnrecordedRows, unrecordedRowsJob } from '../../src/network/unrecorded-rows.ts';
 import type { StatusReport } from '../../src/operations/status/node-status.ts';
 import { createFreshData } from '../support/fresh-data.ts';
 import { gql, register } from '../support/graphql-client.ts';
-import { storeLegacySettings, storeTracker, withLegacyRowsHeld } from '../support/legacy-rows.ts';
+import { storeLegacySettings, storeTracker, withUnrecordedRowsHeld } from '../support/unrecorded-rows.ts';
 import { tokenOf } from '../support/lived-in/log-in.ts';
 import { password } from '../support/lived-in/people.ts';
 import { appAt } from '../support/mastodon-app.ts';
@@ -43,17 +43,17 @@ async function newUser(handle: string, storedAs: 'events' | 'rows' = 'events') {
   return { ...userClient(system.urls[0], handle, token), token, userId, ...ids, settings: await settingsOf({ token }) };
 }
 
-const legacyUser = (handle: string) => withLegacyRowsHeld(() => newUser(handle, 'rows'));
+const legacyUser = (handle: string) => withUnrecordedRowsHeld(() => newUser(handle, 'rows'));
 
 /** Runs the migration three times concurrently, as the gateways of a cluster do. Its command ids are dropped, as erasure drops them. */
 async function migrate(): Promise<void> {
   const { commands, database } = system.services;
   const send: typeof commands.send = (userId, command) => commands.send(userId, command);
   const stops = [1, 2, 3].map(() =>
-    startJob(legacyRowsJob({ ...system.services, commands: { ...commands, send } }), system.services.clock),
+    startJob(unrecordedRowsJob({ ...system.services, commands: { ...commands, send } }), system.services.clock),
   );
   onTestFinished(async () => void (await Promise.all(stops.map((stop) => stop()))));
-  await expect.poll(() => pendingLegacyRows(database), patient).toEqual([]);
+  await expect.poll(() => describeUnrecordedRows(database), patient).toEqual([]);
   await Promise.all(stops.map((stop) => stop()));
 }
 
@@ -71,11 +71,11 @@ afterAll(async () => {
 
 test('a new system has nothing to migrate', async () => {
   await newUser('nia');
-  expect(await pendingLegacyRows(system.services.database)).toEqual([]);
+  expect(await describeUnrecordedRows(system.services.database)).toEqual([]);
 });
 
 test('rows become events once, and status warns until then', async () => {
-  const ada = await withLegacyRowsHeld(async () => {
+  const ada = await withUnrecordedRowsHeld(async () => {
     const user = await newUser('ada', 'rows');
     expect(await warnings()).toMatch(/not in the event log yet.*conversations; filters.*posting defaults; trackers/);
     expect((await eventsOf(user)).join()).not.toMatch(/Default|Filter|Conversation|Tracker/);
@@ -99,7 +99,7 @@ test('rows become events once, and status warns until then', async () => {
 
 test('resumes after a crash between appending the events and removing the rows', async () => {
   const ben = await legacyUser('ben');
-  for (const { selectKeys, record } of features.flatMap(({ legacyRows = [] }) => legacyRows))
+  for (const { selectKeys, record } of features.flatMap(({ unrecordedRows = [] }) => unrecordedRows))
     for (const { key } of await system.services.database.query<{ key: string }>({ text: selectKeys })) await record(system.services, key);
   await system.caughtUp();
   const recorded = await eventsOf(ben);
@@ -110,7 +110,7 @@ test('resumes after a crash between appending the events and removing the rows',
 
 test('a later change wins, even over rows from an old database dump', async () => {
   const tables = ['starling.app_notes', 'starling.conversation_marks', 'trackers.trackers'];
-  const cyd = await withLegacyRowsHeld(async () => {
+  const cyd = await withUnrecordedRowsHeld(async () => {
     const user = await newUser('cyd', 'rows');
     for (const table of tables) await sql(`create table ${table}_dump as table ${table}`);
     return user;
