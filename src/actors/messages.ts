@@ -33,7 +33,7 @@ export type CommandReply =
    * the command or its events.
    */
   | { readonly outcome: 'unavailable'; readonly reason: 'log-unavailable' | 'stopping' | 'deadline-passed' | 'upgrade-in-progress' }
-  /** `isDamaged` means that the user's stream cannot be read until an operator repairs the log. Older nodes ignore it. */
+  /** `isDamaged` means that the user's stream cannot be read until an operator repairs the log. */
   | { readonly outcome: 'unavailable'; readonly reason: 'log-unavailable'; readonly isDamaged: true }
   /** The command may or may not have been executed. Retry with the same command id. */
   | { readonly outcome: 'unknown' };

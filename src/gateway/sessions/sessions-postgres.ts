@@ -17,8 +17,8 @@ import { startSessionInvalidations } from './session-invalidations.ts';
 const cacheIdleMs = 60_000;
 
 /**
- * App tokens start with `sa_` and delegated ones with `su_`. One with scopes starts with `ss_`, so that a gateway of a release that would
- * ignore its scopes rejects it. The stored hash covers the prefix, so a client cannot change it.
+ * App tokens start with `sa_` and delegated ones with `su_`. One with scopes starts with `ss_`.
+ * The stored hash covers the prefix, so a client cannot change it.
  */
 const tokenPattern = /^s[taus]_[A-Za-z0-9_-]{43}$/;
 

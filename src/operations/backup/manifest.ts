@@ -12,7 +12,7 @@ export const manifestName = 'manifest.json';
 /** Format 2 added other tables to the sessions file, format 3 added images, and format 4 added the site key and the read models. */
 const backupFormat = 4;
 
-/** Returns the oldest format that can hold the contents, so that older versions can restore the backup if possible. */
+/** Returns the oldest format that can hold the contents. Without read models, format 4 means that the backup must have a site key. */
 export function formatFor(stateTableRows: number, images: number, hasSiteKey: boolean, readModels = 0): number {
   if (hasSiteKey || readModels > 0) return 4;
   if (images > 0) return 3;

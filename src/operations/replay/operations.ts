@@ -49,7 +49,7 @@ export const rollbackOperation = defineOperation('rollback', { projection: proje
 
 function buildReplayOptions(node: Node, only: string | undefined, { signal }: OperationContext) {
   const { projections, database } = requireReadSide(node);
-  // Scripts that were written for 0.2.0 rely on "replay network" to repair the search index too.
+  // "replay network" includes the search index, as its help says.
   const chosen = projections.filter(({ name }) => only === undefined || name === only || (only === 'network' && name === 'search'));
   if (chosen.length === 0)
     throw new OperationFailed(

@@ -8,7 +8,7 @@ import { controlSocketName } from './socket-path.ts';
 
 // A directory lock that the kernel releases when its holder dies, even by kill -9. To acquire it, a process opens a liveness socket in the
 // directory, and writes the socket's name to `lock.N`, where N is one more than the highest existing number. The highest-numbered file is
-// the lock, and it is held for as long as its socket is open. The file also has the holder's pid, which is all that 0.3.0 writes and reads.
+// the lock, and it is held for as long as its socket is open. The file also has the holder's pid.
 //
 // Two processes that find the same stale lock race for the same N, and the atomic `link` lets only one win. A slow process can still create
 // its file after the holder of a higher number has cleaned up the lower files. It then sees the higher file, which was created before that
@@ -109,7 +109,7 @@ async function readHolder(directory: string, number: number): Promise<Holder | u
   const isHeld = hasSocket
     ? // On macOS, the socket of a frozen process refuses connections once its queue is full.
       (await isListening(join(directory, socket))) || (isVisible && process.platform !== 'linux')
-    : // Only its control socket reveals a node of 0.3.0 in another container, or a node whose lock file 0.3.0 has taken as stale.
+    : // A node of 0.3.0 or earlier has no liveness socket. If one still runs during an upgrade, a second writer would damage its log.
       isVisible || (await isListening(join(directory, controlSocketName)).catch(() => false));
   return isHeld ? { pid: identity?.pid ?? 0, isVisible } : undefined;
 }

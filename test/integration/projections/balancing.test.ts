@@ -117,7 +117,7 @@ test.each([
 describe('nothing moves', () => {
   const candidates = 'starling.projection_candidates';
   test.each([
-    ['from a node of an earlier release', `delete from ${candidates} where node_id = 'first'`],
+    ['from a node that is not a candidate', `delete from ${candidates} where node_id = 'first'`],
     ['to a node with another version', `update ${candidates} set version = 2 where node_id = 'second'`],
     ['to a node that has just been frozen', `update ${candidates} set renewed_at = now() - interval '4 s' where node_id = 'second'`],
     ['during the initial load', 'update starling.checkpoints set place = null'],

@@ -55,8 +55,7 @@ const requireKeyword = async (call: Call): Promise<FilterAndKeyword> =>
   orNotFound((await loadKeywords(call)).find(([, { id }]) => id === call.params.text('id')));
 
 async function create({ context }: Call, input: FilterInput): Promise<Filter> {
-  // Mastodon defaults to `warn` and requires contexts. A client that sends neither targets an earlier Starling version, in which all
-  // filters hid posts.
+  // Mastodon defaults to `warn` and requires contexts. Here, a filter with neither hides posts everywhere, like a muted word.
   const action = input.action ?? (input.contexts ? 'warn' : 'hide');
   return orNotFound((await completeWrite(context, createFilter(context, { ...input, action }))).filter);
 }

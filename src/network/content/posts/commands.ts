@@ -70,7 +70,7 @@ export const postFields = {
   channel: field.matching(isPostChannel).optional(),
   /** Overrides the author's default. */
   quotePolicy: field.matching(isQuotePolicy).orElse('nobody').optional(),
-  /** The quoted post or the channel is unavailable, so only a retry is accepted. Nodes of earlier releases know it by this name. */
+  /** The quoted post or the channel is unavailable, so only a retry is accepted. The name is part of the message format. */
   quotesNothing: field.flag,
   /** The product's rule did not accept the post, so only a retry is accepted. */
   refused: field.flag,

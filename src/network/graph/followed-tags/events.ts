@@ -3,7 +3,7 @@ import { field } from '../../../events/fields.ts';
 import { parseTopic, everyoneTag, parseFollowedTag } from '../../../text/tags.ts';
 import { repeatEnding } from '../../model/declarations/withdrawal.ts';
 
-/** Version 0.3.0 knows only hashtags. */
+/** Version 1 of the events knows only hashtags. */
 const isBeyondHashtags = (tag: string): boolean => tag === everyoneTag || parseTopic(tag) !== undefined;
 
 const versions = {

@@ -30,7 +30,7 @@ export const resolvers = {
     viewerOwnsGroup: (conversation, _, context) => isGroupOwner(context, conversation),
   },
 
-  // Released clients know only the three kinds of `change`. They show a removal's text.
+  // A removal has a field of its own, because it names a member.
   Message: {
     change: ({ change }) => (change && change.kind !== 'remove' ? { ...change, kind: change.kind } : null),
     removal: ({ change }) => (change?.kind === 'remove' ? change : null),

@@ -39,7 +39,7 @@ export async function stopOrphan(
     // A zombie process counts as exited. It has no working directory, so `runsIn` is false.
     await stopPostmaster(pid, clock, async () => !isAlive(pid) || !(await runsIn(pid, cluster)));
   }
-  // A server that accepts connections will not exit by itself. It may also be one of 0.3.0, which has no liveness socket.
+  // A server that accepts connections will not exit by itself.
   const isServing = !(await waitUntilClosed(socket, clock, socketCloseMs));
   if (isServing || !(await waitUntilClosed(livenessSocketOf(cluster), clock, backendsExitMs)))
     throw new Error(

@@ -101,7 +101,6 @@ test('an app token is rejected by GraphQL, REST, exports and uploads', async () 
   const socket = new WebSocket(`${url}/graphql`, 'graphql-transport-ws');
   socket.on('open', () => socket.send(JSON.stringify({ type: 'connection_init', payload: headers })));
   expect((await once(socket, 'close'))[0]).toBe(4403);
-  // Gateways of earlier releases only accept tokens with this prefix.
   expect(token).not.toMatch(/^st_/);
   expect(await works(`st_${token.slice(3)}`)).toBe(false);
 });

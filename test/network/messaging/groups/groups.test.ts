@@ -132,7 +132,6 @@ test('a removed member keeps the earlier messages, sees who removed them, and ca
   await late();
   await group.rename(ann, 'Without Cem');
   const fields = 'messages { edges { node { text change { kind } removal { member { handle } } } } }';
-  // Released clients get no new kind of change.
   const line = { text: `[Removed @${cem.handle} from the group]`, change: null, removal: { member: { handle: cem.handle } } };
   expect(await view(cem, group, `unread group { name viewerHasLeft viewerWasRemoved } ${fields}`)).toMatchObject({
     unread: 1,

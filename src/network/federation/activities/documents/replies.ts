@@ -53,7 +53,7 @@ export async function getReplies(
     .map((reply) => reply.remote?.uri ?? objectUri(origin, reply.id))
     .toReversed();
   const partOf = repliesUri(origin, post.id);
-  // Programs that were written for release 0.3.0 expect the replies in the collection itself.
+  // The collection lists the first page's replies too, for readers that do not follow `first`.
   if (page === undefined) return { ...writeReplies(origin, post.id), type: 'OrderedCollection', orderedItems: items };
   const next = hasPreviousPage ? `${partOf}/${numericIds.format(rows[0]!.position)}` : undefined;
   return { id: `${partOf}/${page}`, type: 'CollectionPage', partOf, items, next };

@@ -69,7 +69,7 @@ async function start(
   return { id: key.id, running: true, found: 0 };
 }
 
-/** The queue may still hold such tasks from version 0.3.0. */
+/** Nothing adds this task any more, but a stored queue may still hold it. */
 export const fetchRepliesTask: Task<string> = {
   name: 'fetch replies',
   async run(services, uri) {

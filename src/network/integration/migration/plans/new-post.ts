@@ -67,7 +67,7 @@ export function planNewPost(batch: Batch, row: PostRow, posts: PostLookup, reade
   return missing(what, { writes: [...links, write], postEntry });
 }
 
-/** Nodes of the previous release do not know `MigratePost`, so only a row that needs it gets it. */
+/** Only a row whose post has been edited, removed or locked needs `MigratePost`. */
 function toCommand({ asHistory }: Batch, row: PostRow, post: Omit<CreatePost, 'type' | 'externalId'>): Command {
   const { editedAt, removed, removalReason: reason, locked } = row;
   const state = {

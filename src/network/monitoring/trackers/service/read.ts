@@ -76,7 +76,7 @@ async function findNewestNumber({ services }: Context, tracker: string): Promise
   return newest?.number ?? '0';
 }
 
-/** Clients pass a position of the log to receive all stored messages, as the schema of 0.3.0 told them to. */
+/** A position of the log, such as that of `launchTracker`, starts from the first stored message. */
 function numberAt(since: Position, sequenceId: LogId): string {
   return since.logId === sequenceId ? String(since.commit) : '0';
 }
