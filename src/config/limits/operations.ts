@@ -20,9 +20,7 @@ export const operationsLimits = {
   pushBackoffMsMax: 3_600_000,
   /** A restored post alerts no device if another post of its author was restored within this time before it. */
   restorationAlertGapMs: 10 * 60_000,
-  /** After this time, a series of unread posts or replies can alert a device again. Its last post does so after a pause of this length. */
-  firstReminderMs: 15 * 60_000,
-  /** The time between the later reminders of such a series, and the longest that a post waits for one. */
+  /** The time between push notifications about the unread posts of a thread or channel, and the longest that a post waits for one. */
   reminderIntervalMs: 3_600_000,
   /** Longest `Retry-After` that is respected. One wrong header must not disable a destination permanently. */
   deliveryRetryAfterMsMax: 24 * 3_600_000,

@@ -49,7 +49,7 @@ export async function findHighlights(ports: HighlightPorts, user: UserId, { chan
     );
 }
 
-async function findPostsOfManagers(db: Queryable, ids: readonly PostId[]): Promise<Set<PostId>> {
+export async function findPostsOfManagers(db: Queryable, ids: readonly PostId[]): Promise<Set<PostId>> {
   const found = await db.query<{ id: PostId }>({
     text: `select wanted.id from unnest($1::uuid[]) wanted (id)
       where (select ${managesChannelOf('posts.author_id', 'posts')} from ${live}.posts where posts.id = wanted.id)`,

@@ -82,7 +82,9 @@ export interface Notification {
   /** It is listed but alerts no device: an invitation from a stranger, or a restoration, post or reply that closely follows another. */
   readonly isQuiet?: boolean;
   /** The thread or channel in whose series of unread posts it can take part. Lists omit it. */
-  readonly seriesId?: string | null;
+  readonly seriesId?: string;
+  /** Its series may have caused a push notification within the last hour. */
+  readonly awaitsReminder?: boolean;
   readonly createdAt: number;
   readonly position: Position;
 }

@@ -8,7 +8,7 @@ import { canBeNotifiedOf } from '../../visibility/sql.ts';
 import { isUnseen, seenIn, threadStart } from '../channel-activity/read-sql.ts';
 import { isImported } from './new-posts.ts';
 import { isMarkedSql, readMarkerSql } from './read-markers.ts';
-import { needsNoReminder } from './repeats-sql.ts';
+import { repeatState } from './repeats-sql.ts';
 import type { Source } from './source.ts';
 import { isAlsoMention } from './stored.ts';
 import { wasNotifiedAt } from './table.ts';
@@ -45,12 +45,12 @@ function notifiesOtherwise(recipient: UserSql): string {
  * `threads` selects `id`, `since` and `place`. `shown` selects the reply for the row `thread`. A thread without one keeps its row, because a
  * source must fill its batch.
  */
-function selectNotifications(recipient: UserSql, threads: string, shown: string, seriesFields = ''): string {
+function selectNotifications(recipient: UserSql, threads: string, shown: string, series = `'{}'`): string {
   return `select thread.place, 'THREAD'::text as kind, reply.author_id as actor, reply.id as post_id, reply.created_at as notified_at,
       reply.id is not null and (select not ${notifiesOtherwise(recipient)}
         from (select reply.id as post_id, reply.author_id as actor, reply.place, reply.parent_author_id, reply.channel_id) event) as is_shown,
-      case when reply.id is not null then json_build_object(${seriesFields} 'isRead', ${hasRead(recipient, 'reply')},
-        'thread', json_build_object('id', thread.id, 'place', reply.place::text)) end as about
+      case when reply.id is not null then (${series} || jsonb_build_object('isRead', ${hasRead(recipient, 'reply')},
+        'thread', json_build_object('id', thread.id, 'place', reply.place::text)))::json end as about
     from ${threads} thread left join lateral (select * from (${shown}) reply where not ${hasMutedThread(recipient, 'thread.id')} offset 0) reply on true`;
 }
 
@@ -74,7 +74,7 @@ export const threadSource: Source = {
   details: () => 'event.about',
 };
 
-/** For one reply, at the position `wanted.place`. It is quiet if the reply before it is unread, and no reminder is due. */
+/** For one reply, at the position `wanted.place`. It continues a series if the reply before it is unread. */
 export const threadReplySource: Source = {
   ...threadSource,
   rows({ recipient }) {
@@ -85,14 +85,14 @@ export const threadReplySource: Source = {
     const began = `(select created_at from ${seenIn(recipient, 'thread.id', threadStart(recipient, 'thread.id', 'reply.channel_id'))}, lateral (
         select post_id, place from ${live}.replies where thread_id = thread.id and place > ${readUpTo} order by place limit 1) first
       join ${live}.posts on posts.id = first.post_id)`;
-    const isQuiet = `(select earlier.author_id <> ${recipient} and earlier.place > ${readMarkerSql(recipient)} and not ${hasRead(recipient, 'earlier')}
-        and ${needsNoReminder(began, 'earlier.created_at', 'reply.created_at')}
-      from (${selectNewest('thread.place - 1', concerns(recipient))}) earlier) is true`;
+    const repeat = `(select ${repeatState(began, 'earlier.created_at', 'reply.created_at')}
+      from (${selectNewest('thread.place - 1', concerns(recipient))}) earlier
+      where earlier.author_id <> ${recipient} and earlier.place > ${readMarkerSql(recipient)} and not ${hasRead(recipient, 'earlier')})`;
     return selectNotifications(
       recipient,
       threads,
       `select * from ${live}.posts where id = thread.post_id and ${isFromOthers(recipient)}`,
-      `'isQuiet', ${isQuiet}, 'seriesId', thread.id,`,
+      `jsonb_build_object('seriesId', thread.id) || coalesce(${repeat}, '{}')`,
     );
   },
 };

@@ -1,13 +1,17 @@
 import { limits } from '../../../config/limits.ts';
 
-// A series of posts that the recipient has not read alerts their devices at its start, and then only as reminders. That follows from the
-// posts and the read markers, so nothing has to remember what was sent. Web Push adds a reminder for the end of a series.
+// A series of posts that the recipient has not read alerts their devices at its start, and then hourly. That follows from the posts and the
+// read markers, so nothing has to remember what was sent.
 
-/** How many reminders are due after this many milliseconds. */
-const remindersAfter = (ageMs: string): string =>
-  `((${ageMs}) >= ${limits.firstReminderMs})::int + (${ageMs}) / ${limits.reminderIntervalMs}`;
+const hour = limits.reminderIntervalMs;
 
-/** An SQL condition on three times: no reminder has fallen due between the previous post and this one. `began` is that of the first. */
-export const needsNoReminder = (began: string, previous: string, current: string): string =>
-  `(select ${remindersAfter(`${previous} - series.began`)} = ${remindersAfter(`${current} - series.began`)}
+/**
+ * A `jsonb` expression for a post that follows an unread one. It takes three times, and `began` is that of the first unread post.
+ *
+ * - `isQuiet` is for the notification feed, which has no timer. It lets through the first post of each hour of the series.
+ * - `awaitsReminder` is for Web Push. The previous post may itself have waited for an hour, so only after two is another alert certainly due.
+ */
+export const repeatState = (began: string, previous: string, current: string): string =>
+  `(select jsonb_strip_nulls(jsonb_build_object('isQuiet', (${previous} - series.began) / ${hour} = (${current} - series.began) / ${hour},
+      'awaitsReminder', ${current} - ${previous} < ${2 * hour}))
     from (select ${began} as began offset 0) series)`;

@@ -27,7 +27,8 @@ interface Details {
   /** The recipient has read its post, or marked it by itself. */
   readonly isRead?: boolean;
   readonly isQuiet?: boolean;
-  readonly seriesId?: string | null;
+  readonly seriesId?: string;
+  readonly awaitsReminder?: boolean;
   /** A post to which the rules in rules-sql.ts do not apply. */
   readonly postId?: PostId;
   readonly filterCheck?: FilterCheck;

@@ -51,27 +51,28 @@ export const steps: CreateSteps<Plan> = (services) => {
       const wanted = candidates.filter(({ reason }) => devicesByReason[reason] !== 'none');
       return planReminders(services, causes, wanted);
     },
-    async save(db, plan) {
-      await saveReminders(db, plan);
-      const { candidates } = plan;
+    async save(db, { reminders, candidates }) {
+      await saveReminders(db, reminders);
       if (candidates.length === 0) return;
       await db.query({
         name: 'collect-pushes',
         text: `insert into starling.pushes (token_hash, place)
-          select token_hash, notified.place from unnest($1::uuid[], $2::bigint[], $3::text[]) as notified (user_id, place, devices)
+          select token_hash, notified.place from unnest($1::uuid[], $2::bigint[], $3::text[], $4::boolean[]) as notified (user_id, place, devices, is_in_series)
           join starling.sessions using (user_id) join starling.push_subscriptions using (token_hash)
           where case devices when 'apps' then subscription ? 'app' when 'channels' then subscription @> '{"channels":true}'
             when 'threads' then subscription @> '{"threads":true,"answers":true}' else true end
+            and not (is_in_series and subscription @> '{"threads":true}')
           order by notified.place for key share of push_subscriptions`,
         values: [
           plainArray(candidates.map(({ recipient }) => recipient)),
           plainArray(candidates.map(({ cause }) => positionParameter(cause.position))),
           plainArray(candidates.map(({ reason }) => devicesByReason[reason])),
+          plainArray(candidates.map(({ isInSeries }) => String(isInSeries))),
         ],
       });
     },
-    onSaved({ candidates }) {
-      if (candidates.length > 0) webPush.wake();
+    onSaved({ reminders, candidates }) {
+      if (candidates.length > 0 || reminders.some(({ is_due }) => is_due)) webPush.wake();
     },
   };
 };

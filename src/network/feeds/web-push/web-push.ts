@@ -14,6 +14,7 @@ import { buildDirectMessagePush } from '../../messaging/direct-messages/push.ts'
 import { buildPushMessage, buildBrowserPayload, type Reads } from './message.ts';
 import { createOutcomeHandler, type OutcomePorts } from './outcomes.ts';
 import { cleanUp, enqueue, pushQueue, pushTimeoutMs, hasSubscriptions, type QueuedPush } from './queue.ts';
+import { deferToReminder } from './reminders/collect.ts';
 import { buildReminder } from './reminders/message.ts';
 import type { HighlightPorts } from '../channel-activity/highlights.ts';
 import type { PushSender } from './send.ts';
@@ -95,6 +96,7 @@ export function startWebPush(ports: Ports, destinations: Destinations): WebPush 
     }
     let message = await buildPushMessage(ports, { recipient, position }, subscription, t);
     if (subscription.messages) message ??= await buildDirectMessagePush(database, recipient, position, t);
+    if (message === undefined && subscription.threads) await deferToReminder(database, recipient, position);
     return message && buildBrowserPayload(message, language);
   }
 

@@ -56,14 +56,15 @@ test('fifty replies make one entry and one push, and the next push waits until t
   const thread = await post(manager, 'agenda');
   await act(ann, 'followThread', thread);
   const devices = [await subscribeDevice(manager, { threads: true }), await subscribeDevice(ann, { threads: true })];
-  let last = thread;
-  for (let number = 1; number <= 50; number += 1) last = await reply(ben, `reply ${number}`, number % 2 ? thread : last);
-  for (const user of [manager, ann]) expect(await listOf(user)).toEqual(['THREAD reply 50']);
+  let last = await reply(ben, 'reply 1', thread);
   for (const pushes of devices) expect(await pushes()).toEqual(['reply 1']);
+  for (let number = 2; number <= 50; number += 1) last = await reply(ben, `reply ${number}`, number % 2 ? thread : last);
+  for (const user of [manager, ann]) expect(await listOf(user)).toEqual(['THREAD reply 50', `MENTION The end @${user.handle}`]);
+  for (const pushes of devices) expect(await pushes()).toEqual([]);
 
   await markRead(ann, last);
   await reply(ben, 'later', thread);
-  expect([await devices[0]!(), await devices[1]!()]).toEqual([[], ['later']]);
+  expect([await devices[0]!(), await devices[1]!()]).toEqual([[], ['49 new replies\nreply 2']]);
 });
 
 test('clients that do not ask for threads get what they always got', async () => {

@@ -7,14 +7,13 @@ import { findThreadIds } from '../../../content/threads/queries.ts';
 import type { PushMessage } from '../../../model/ports/push-notifier.ts';
 import type { PostRow } from '../../../model/rows/post-row.ts';
 import { live } from '../../../model/sql/live-schema.ts';
-import { managesChannelOf } from '../../../visibility/sql.ts';
 import { isInChannel } from '../../../visibility/timelines-sql.ts';
-import type { HighlightPorts } from '../../channel-activity/highlights.ts';
+import { findPostsOfManagers, type HighlightPorts } from '../../channel-activity/highlights.ts';
 import { isUnread } from '../../notifications/notification.ts';
 import { findNotifications } from '../../notifications/queries.ts';
 import { countUnread, describeNews, findThreadPath, type Reads } from '../message.ts';
 import type { Subscription } from '../subscriptions.ts';
-import { concernsOtherThreads, findRepliesInOtherThreads } from './other-threads.ts';
+import { findRepliesInOtherThreads, subjectOf } from './other-threads.ts';
 
 type Ports = Reads & HighlightPorts;
 
@@ -25,30 +24,41 @@ export async function buildReminder(
   subscription: Subscription,
   t: Translate,
 ): Promise<PushMessage | undefined> {
-  const find = concernsOtherThreads(series) ? findRepliesInOtherThreads : findUnreadInSeries;
-  const posts = await find(ports, recipient, series, first);
-  const [shown] = posts;
-  if (shown === undefined || (shown.inReplyTo && !subscription.answers)) return undefined;
+  const id = subjectOf(series);
+  const unread = [
+    ...(await findUnreadInSeries(ports, recipient, id, first)),
+    ...(await findRepliesInOtherThreads(ports, recipient, id, first)),
+  ];
+  const posts = unread.filter(({ inReplyTo }) => !inReplyTo || subscription.answers);
+  if (posts.length === 0) return undefined;
+  const postIds = posts.map((post) => post.id);
+  const byManagers = await findPostsOfManagers(ports.database, postIds);
+  const shown = posts.find((post) => byManagers.has(post.id)) ?? posts[0]!;
   const { title, body } = await describeNews(ports.database, recipient, shown, t);
-  const count = t(shown.inReplyTo ? 'threadFollows.newReplies' : 'timelines.newPosts', { count: posts.length });
-  const postIds = posts.map(({ id }) => id);
   const isOneThread = new Set(await findThreadIds(ports.database, postIds)).size === 1;
   return {
     title,
-    body: posts.length > 1 ? `${count}\n${body}` : body,
+    body: posts.length > 1 ? [...describeCounts(posts, t), body].join('\n') : body,
     path: isOneThread ? await findThreadPath(ports, recipient, shown) : `channels/${shown.channel!.id}`,
-    tag: series,
+    tag: id,
     unread: await countUnread(ports, recipient, subscription),
   };
 }
 
-/** `series` is the id of a thread or of a channel. What managers wrote comes first, and then the oldest. */
+function describeCounts(posts: readonly PostRow[], t: Translate): string[] {
+  const replies = posts.filter(({ inReplyTo }) => inReplyTo).length;
+  return [
+    ...(replies < posts.length ? [t('timelines.newPosts', { count: posts.length - replies })] : []),
+    ...(replies > 0 ? [t('threadFollows.newReplies', { count: replies })] : []),
+  ];
+}
+
+/** `series` is the id of a thread or of a channel. The oldest post comes first. */
 async function findUnreadInSeries({ database, logId }: Ports, recipient: UserId, series: string, first: Position): Promise<PostRow[]> {
   const newest = `place >= $2 order by place desc limit ${limits.threadRepliesExaminedMax}`;
   const candidates = await database.query<{ place: string }>({
     text: `select place from ((select place from ${live}.replies where thread_id = $1 and ${newest})
-        union all (select place from ${live}.posts where ${isInChannel('$1')} and in_reply_to is null and ${newest})) recent
-      order by (select ${managesChannelOf('posts.author_id', 'posts')} from ${live}.posts where posts.place = recent.place) desc, place`,
+        union all (select place from ${live}.posts where ${isInChannel('$1')} and in_reply_to is null and ${newest})) recent order by place`,
     values: [series, positionParameter(first)],
   });
   if (candidates.length === 0) return [];
