@@ -2,7 +2,8 @@ import { engineEvents, type DomainEvent, type EventType, type EventTypes } from 
 import { streamOwner, type StreamName } from '../events/ids.ts';
 import type { EventEffect, EventEffects, EventsAffecting } from './model/declarations/event-effects.ts';
 import { features } from './registry.ts';
-import type { AnyEvent, Undoable, UndoRule } from './model/declarations/undo-rule.ts';
+import type { LossRule, Undoable } from './model/declarations/loss-rule.ts';
+import type { AnyEvent, UndoRule } from './model/declarations/undo-rule.ts';
 
 /** Every event that a log can hold. */
 export const eventTypes: EventTypes = Object.assign({}, engineEvents, ...features.map(({ events }) => events));
@@ -23,6 +24,10 @@ export function undoRuleOf(event: DomainEvent, stream: StreamName): UndoRule {
   const rule = traits[event.type].ifUndone;
   return typeof rule === 'function' ? rule(event as AnyEvent, streamOwner(stream)) : rule;
 }
+
+export const lossRules: ReadonlyMap<string, LossRule> = new Map(
+  Object.entries(traits).map(([type, { ifLost }]) => [type, ifLost ?? 'harmless']),
+);
 
 export const eventsAffecting: EventsAffecting = {
   cache: typesWith('cache'),

@@ -15,7 +15,7 @@ import type { LogConsumer } from './jobs/log-consumer.ts';
 import type { SqlFunction } from '../../projections/projection.ts';
 import type { Config } from '../../config/config.ts';
 import type { StreamName } from '../../events/ids.ts';
-import type { Undoable } from './declarations/undo-rule.ts';
+import type { Undoable } from './declarations/loss-rule.ts';
 
 /**
  * The types of each feature's `events`, `commands` and `errors`, which the feature adds with `declare module`. They cannot be inferred from its

@@ -1,6 +1,7 @@
 import { describe, expect, expectTypeOf, test } from 'vitest';
 import { accept, defineCommand, type CommandOf } from '../../../src/actors/decider.ts';
 import { defineEvent } from '../../../src/events/event-types.ts';
+import { repeat } from '../../../src/network/model/declarations/withdrawal.ts';
 import { field } from '../../../src/events/fields.ts';
 import type { UserId } from '../../../src/events/ids.ts';
 
@@ -45,6 +46,13 @@ describe('an event that is defined by its fields', () => {
   test('must say what it affects', () => {
     // @ts-expect-error -- `affects` is missing
     defineEvent('Noted', { generation: 1, fields });
+  });
+
+  test('must say what its loss means, unless undoing it is harmless', () => {
+    const declaration = { generation: 1, fields, affects: [], ifUndone: repeat() };
+    defineEvent('Noted', { ...declaration, ifLost: 'precaution' });
+    // @ts-expect-error -- `ifLost` is missing
+    defineEvent('Noted', declaration);
   });
 });
 

@@ -1,6 +1,7 @@
 import { withAddedField } from '../../../events/added-field.ts';
 import { defineEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
+import { addedRows, removedRows } from '../../model/declarations/loss-rule.ts';
 import type { CarryOver } from '../../model/declarations/undo-rule.ts';
 
 /** A leaked link may be the reason for the recovery. One that was used up would otherwise admit other people than it did. */
@@ -57,6 +58,14 @@ export const channelLinkEvents = {
     },
     affects: ['subscriptions'],
     ifUndone: keepEnded,
+    ifLost: {
+      recreate: [
+        addedRows(
+          'channel_link_uses use join rebuilt.channel_links link on link.id = link_id',
+          'link.channel_id as owner, code, user_id as "userId", use.creator_id as "creatorId"',
+        ),
+      ],
+    },
   }),
   /** The link was revoked, or had expired when another was created. */
   ChannelLinkEnded: defineEvent('ChannelLinkEnded', {
@@ -64,5 +73,6 @@ export const channelLinkEvents = {
     fields: { code: field.nonEmptyText },
     affects: [],
     ifUndone: keepEnded,
+    ifLost: { recreate: [removedRows('channel_links', 'channel_id as owner, code')] },
   }),
 };

@@ -1,4 +1,5 @@
 import { field } from '../../../events/fields.ts';
+import { addedRows, removedRows } from '../../model/declarations/loss-rule.ts';
 import { channelAccesses, channelPostings, parseChannelId } from '../../model/values/channel.ts';
 import { userStreamOf } from '../../../events/ids.ts';
 import { defineEvent } from '../../../events/event-types.ts';
@@ -40,6 +41,7 @@ export const channelEvents = {
     fields: rules,
     affects: ['cache'],
     ifUndone: keepStricterRules,
+    ifLost: { recreate: [addedRows('channels', 'id as owner, access, posting')] },
   }),
   /** The invitation lasts until the user is accepted, removed or banned. A later one replaces it. */
   ChannelInvitationSent: withAddedField(
@@ -66,8 +68,14 @@ export const channelEvents = {
   }),
   /** Follows the events with which a manager approved or declined the user's request. */
   ChannelRequestAnswered: defineEvent('ChannelRequestAnswered', answer),
-  ChannelManagerAdded: defineEvent('ChannelManagerAdded', managerChange),
-  ChannelManagerRemoved: defineEvent('ChannelManagerRemoved', managerChange),
+  ChannelManagerAdded: defineEvent('ChannelManagerAdded', {
+    ...managerChange,
+    ifLost: { recreate: [addedRows('channel_managers', 'channel_id as owner, user_id as "userId"')] },
+  }),
+  ChannelManagerRemoved: defineEvent('ChannelManagerRemoved', {
+    ...managerChange,
+    ifLost: { recreate: [removedRows('channel_managers', 'channel_id as owner, user_id as "userId"')] },
+  }),
   /**
    * The manager owns the channel for as long as they manage it. Without such a manager, the longest-serving one does. `by` is the former owner,
    * and is absent for a server key and for staff.
@@ -77,6 +85,7 @@ export const channelEvents = {
     fields: { userId: field.userId, by: field.userId.optional(), byStaff: field.flag },
     affects: ['subscriptions'],
     ifUndone: keepDemotions,
+    ifLost: { recreate: [addedRows('channel_owners', 'channel_id as owner, user_id as "userId"')] },
   }),
   /** Precedes `AccountSuspended` or `AccountRestored` in the same commit. `by` is absent for a server key. */
   ChannelModerated: defineEvent('ChannelModerated', {
@@ -84,6 +93,7 @@ export const channelEvents = {
     fields: { by: field.userId.optional() },
     affects: [],
     ifUndone: keepChannelStanding,
+    ifLost: 'harmless',
   }),
   /**
    * Precedes `PostDeleted` in the author's stream. A deletion that begins its commit would enter the moderation record, and thus show the post
@@ -122,5 +132,6 @@ export const channelEvents = {
     ifUndone: keepStricter('the stricter rule for creating channels', (event) =>
       channelCreatorNames.findIndex((name) => name === (event?.['creators'] ?? 'STAFF')),
     ),
+    ifLost: 'precaution',
   }),
 };

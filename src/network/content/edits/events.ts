@@ -7,6 +7,8 @@ import type { PostHistory, PostRow } from '../../model/rows/post-row.ts';
 import type { PostId } from '../../model/values/post-id.ts';
 import { eraseContent, postImagesKey, postKey, removedImagesRule, deleteIfErased } from '../posts/redaction.ts';
 import { hasClips } from '../../model/values/image.ts';
+import { hasCustomAudience, visibilitySql } from '../../model/values/audience.ts';
+import type { Row } from '../../model/declarations/loss-rule.ts';
 import { keepEdits } from '../posts/undo.ts';
 
 /** Contains the complete new content, not a diff. */
@@ -57,6 +59,20 @@ export const editEvents = {
     personal: ['text', 'details', 'formerHandles'],
     affects: ['cache', 'timelines'],
     ifUndone: keepEdits,
+    ifLost: {
+      recreate: [
+        `select a.author_id as owner, id as "postId", a.edit_count as number, a.text,
+            array(select handle from rebuilt.mentions where post_id = id) as "formerHandles",
+            (select jsonb_object_agg(key, value) from jsonb_each(jsonb_build_object(
+              'contentWarning', a.content_warning, 'sensitive', nullif(a.sensitive, false), 'language', a.language, 'media', a.media::jsonb,
+              'data', a.data, 'mentions', a.listed_mentions::jsonb, 'remote', a.remote::jsonb, 'topics', string_to_array(a.topics, ' '),
+              'visibility', ${visibilitySql('b')},
+              'channel', case when ${hasCustomAudience('b')} then jsonb_strip_nulls(jsonb_build_object('id', b.channel_id, 'open', nullif(b.in_open_channel, false))) end,
+              'poll', nullif(a.poll, b.poll)::jsonb)) where value <> 'null') as details
+          from live.posts a join rebuilt.posts b using (id) where a.edit_count > coalesce(b.edit_count, 0) or a.poll <> b.poll`,
+      ],
+      complete: withoutNewMentions,
+    },
     redaction: {
       ends: postImagesKey,
       rules: [
@@ -95,6 +111,12 @@ export const editEvents = {
     }),
   }),
 };
+
+/** A mention can give access to a post. A recreated edit must therefore end those that it drops, and add none. */
+function withoutNewMentions(row: Row): Row {
+  const edit = row as unknown as Texts;
+  return { ...row, formerHandles: [...new Set([...(edit.formerHandles ?? []), ...mentionedHandles(edit)])] };
+}
 
 type Texts = Pick<PostEdited, 'text' | 'details' | 'formerHandles' | 'history'>;
 

@@ -22,6 +22,7 @@ export const interactionEvents = {
     fields: { postId: field.id(parsePostId), policy: field.matching(isInteractionPolicy) },
     affects: ['subscriptions'],
     ifUndone: repeatForPost('reply rule'),
+    ifLost: 'precaution',
     redaction: { placeholder: true },
   }),
   InteractionApproved: defineEvent('InteractionApproved', {
@@ -37,5 +38,6 @@ export const interactionEvents = {
     fields: { postId: field.id(parsePostId) },
     affects: ['cache', 'timelines'],
     ifUndone: repeatForPost('hidden thread post'),
+    ifLost: 'precaution',
   }),
 };

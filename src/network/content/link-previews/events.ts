@@ -1,6 +1,7 @@
 import { defineEvent, type EventOf } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
 import type { StreamName } from '../../../events/ids.ts';
+import { addedRows } from '../../model/declarations/loss-rule.ts';
 import { eraseImage } from '../../model/values/image.ts';
 import { isLinkPreview, type LinkPreview } from '../../model/values/link-preview.ts';
 import { parsePostId } from '../../model/values/post-id.ts';
@@ -55,6 +56,7 @@ export const linkPreviewEvents = {
     fields: { postId: field.id(parsePostId) },
     affects: ['cache', 'timelines'],
     ifUndone: repeatForPost('removed link preview'),
+    ifLost: { recreate: [addedRows('removed_previews', 'author_id as owner, post_id as "postId"')] },
     redaction: { ends: previewKey },
   }),
 
@@ -63,6 +65,7 @@ export const linkPreviewEvents = {
     fields: { enabled: field.boolean },
     affects: ['cache'],
     ifUndone: keepPreviewsOff,
+    ifLost: 'precaution',
   }),
 };
 

@@ -2,6 +2,7 @@ import { defineEvent, type EventOf } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
 import { repeatForPost } from '../../model/declarations/withdrawal.ts';
 import type { PostRow } from '../../model/rows/post-row.ts';
+import { visibilitySql } from '../../model/values/audience.ts';
 import { parseChannelId } from '../../model/values/channel.ts';
 import { parsePostId } from '../../model/values/post-id.ts';
 
@@ -13,6 +14,11 @@ export const narrowingFields = {
   channelId: field.id(parseChannelId).optional(),
 };
 
+const audiencesIn = (schema: string): string =>
+  ['posts', 'hidden_posts']
+    .map((table) => `select id, author_id, channel_id, unlisted, closed, in_open_channel from ${schema}.${table}`)
+    .join(' union all ');
+
 export const narrowingEvents = {
   /** From here on, the post has fewer readers than its earlier events state. No event widens an audience. */
   PostNarrowed: defineEvent('PostNarrowed', {
@@ -21,6 +27,13 @@ export const narrowingEvents = {
     affects: ['cache', 'timelines'],
     // It must keep its place among the edits, which repeat the audience of their time.
     ifUndone: repeatForPost('narrowed post'),
+    ifLost: {
+      recreate: [
+        `select a.author_id as owner, id as "postId", a.channel_id as "channelId", ${visibilitySql('a')} as visibility
+          from (${audiencesIn('live')}) a join (${audiencesIn('rebuilt')}) b using (id)
+          where (a.unlisted, a.closed, a.in_open_channel) <> (b.unlisted, b.closed, b.in_open_channel)`,
+      ],
+    },
   }),
 };
 

@@ -10,5 +10,6 @@ export const pinEvents = {
     fields: { postId: field.id(parsePostId) },
     affects: [],
     ifUndone: repeatEnding('removed pin', 'PostPinned', 'postId'),
+    ifLost: 'harmless',
   }),
 };

@@ -36,6 +36,7 @@ export const pollEvents = {
     fields: { postId: field.id(parsePostId), endsAt: field.integer },
     affects: [],
     ifUndone: keepEdits,
+    ifLost: 'harmless',
   }),
   /** Precedes the `PostEdited` by which a remote post loses its poll. */
   PollRemoved: defineEvent('PollRemoved', {
@@ -43,6 +44,7 @@ export const pollEvents = {
     fields: { postId: field.id(parsePostId) },
     affects: ['cache', 'timelines'],
     ifUndone: keepEdits,
+    ifLost: 'harmless',
   }),
   /** Appended to the author's stream when the poll expires. */
   PollEnded: defineEvent('PollEnded', {

@@ -1,4 +1,5 @@
 import { defineEvent, isId, isText } from '../../../events/event-types.ts';
+import { addedRows, removedRows } from '../../model/declarations/loss-rule.ts';
 import { isOperatorField, operatorField, type OperatorFlag } from '../../model/values/operator-flag.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { PostId } from '../../model/values/post-id.ts';
@@ -104,6 +105,16 @@ export const postEvents = {
     affects: ['cache', 'timelines'],
     // The rule of its `PostRemoved` keeps a removal.
     ifUndone: (event) => (event['restorable'] ? 'harmless' : keepDeletions),
+    ifLost: {
+      recreate: [
+        // The next query finds these posts too, but only a post's first deletion is appended.
+        `select author_id as owner, post_id as "postId", true as "byOperator", true as restorable
+          from live.post_removals where post_id in (select id from rebuilt.posts)`,
+        removedRows('posts', 'author_id as owner, id as "postId"'),
+        // The post itself is lost. Its deletion tells other servers, and lets an erasure reach its edits.
+        addedRows('posts', 'author_id as owner, id as "postId"', 'id not in (select id from rebuilt.hidden_posts)'),
+      ],
+    },
     redaction: { ends: (event) => (event.restorable ? [] : [postKey(event), votesKey(event)]) },
     oldest({ byOperator, restorable }) {
       if (restorable) return { version: 3, generation: 8 };

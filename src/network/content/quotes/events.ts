@@ -18,6 +18,7 @@ export const quoteEvents = {
     fields: { postId: field.id(parsePostId) },
     affects: ['cache', 'subscriptions'],
     ifUndone: repeatForPost('revoked quote'),
+    ifLost: 'precaution',
   }),
   /** Appended to the stream of a remote user who quotes another. The quote is not shown until `QuoteApproved`. */
   QuoteHeld: defineEvent('QuoteHeld', {
@@ -25,6 +26,7 @@ export const quoteEvents = {
     fields: { postId: field.id(parsePostId) },
     affects: ['cache', 'subscriptions'],
     ifUndone: repeatForPost(),
+    ifLost: 'precaution',
   }),
   /** Appended to the quoted author's stream. `postId` is the quoting post, and `authorId` is its author. */
   QuoteApproved: defineEvent('QuoteApproved', {
@@ -38,6 +40,12 @@ export const quoteEvents = {
     fields: { postId: field.id(parsePostId), policy: field.matching(isQuotePolicy) },
     affects: ['cache', 'timelines'],
     ifUndone: repeatForPost('quote rule'),
+    ifLost: {
+      recreate: [
+        `select a.author_id as owner, id as "postId", coalesce(a.quote_policy, 'everybody') as policy
+          from live.posts a join rebuilt.posts b using (id) where a.quote_policy is distinct from b.quote_policy`,
+      ],
+    },
     redaction: { placeholder: true },
   }),
   DefaultQuotePolicyChosen: defineEvent('DefaultQuotePolicyChosen', {
@@ -45,6 +53,7 @@ export const quoteEvents = {
     fields: { policy: field.matching(isQuotePolicy) },
     affects: [],
     ifUndone: keepStricterDefault,
+    ifLost: 'precaution',
     redaction: { placeholder: true },
   }),
 };

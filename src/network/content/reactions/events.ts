@@ -1,5 +1,6 @@
 import { defineEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
+import { removedRows } from '../../model/declarations/loss-rule.ts';
 import { parsePostId } from '../../model/values/post-id.ts';
 import { withAddedField } from '../../../events/added-field.ts';
 import { repeatEnding } from '../../model/declarations/withdrawal.ts';
@@ -26,6 +27,10 @@ export const reactionEvents = {
     fields,
     affects: ['cache', 'subscriptions'],
     ifUndone: repeatEnding('removed like', 'PostLiked', 'postId'),
+    ifLost: {
+      recreate: [removedRows('likes join rebuilt.posts on id = post_id', 'user_id as owner, post_id as "postId", author_id as "authorId"')],
+      otherwise: 'harmless',
+    },
     redaction: { placeholder: true },
   }),
   /** So does a migrated repost. As `history`, it counts but is in no timeline. */
@@ -46,6 +51,11 @@ export const reactionEvents = {
     fields,
     affects: ['cache', 'timelines'],
     ifUndone: repeatEnding('removed repost', 'PostReposted', 'postId'),
+    ifLost: {
+      recreate: [
+        removedRows('reposts join rebuilt.posts on id = post_id', 'user_id as owner, post_id as "postId", author_id as "authorId"'),
+      ],
+    },
     redaction: { placeholder: true },
   }),
   PostBookmarked: defineEvent('PostBookmarked', {
@@ -60,6 +70,7 @@ export const reactionEvents = {
     fields: { postId: field.id(parsePostId) },
     affects: ['cache'],
     ifUndone: repeatEnding('removed bookmark', 'PostBookmarked', 'postId'),
+    ifLost: 'harmless',
     redaction: { placeholder: true },
   }),
 };

@@ -1,5 +1,6 @@
 import { defineEvent, type EventOf } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
+import { removedRows } from '../../model/declarations/loss-rule.ts';
 import { parsePostId } from '../../model/values/post-id.ts';
 import { parseRecordId, type RecordId } from './keys.ts';
 import { withAddedField } from '../../../events/added-field.ts';
@@ -48,6 +49,7 @@ export const recordEvents = {
     fields: { recordId: field.id(parseRecordId), collection: field.nonEmptyText, key: field.text.personal() },
     affects: ['subscriptions'],
     ifUndone: repeatEnding('record deletion', 'RecordCreated', 'recordId'),
+    ifLost: { recreate: [removedRows('records', 'user_id as owner, id as "recordId", collection, key')] },
     redaction: { ends: contentKey, rules: [{ fields: ['key'], until: contentKey, endsItself: true }], placeholder: true },
   }),
 };

@@ -1,6 +1,7 @@
 import { field, type ValuesOf } from '../../../events/fields.ts';
 import { postKey, votesKey } from '../posts/redaction.ts';
 import { type EventOf, defineEvent } from '../../../events/event-types.ts';
+import { addedRows, removedRows } from '../../model/declarations/loss-rule.ts';
 import { parseChannelId } from '../../model/values/channel.ts';
 import { parsePostId } from '../../model/values/post-id.ts';
 import { removalAuthorities } from './authority.ts';
@@ -40,6 +41,16 @@ export const removedPostEvents = {
     },
     affects: ['subscriptions'],
     ifUndone: keepRemovals,
+    ifLost: {
+      recreate: [
+        addedRows(
+          'post_removals',
+          `author_id as owner, post_id as "postId", authority, channel_id as "channelId", by_id as "by",
+          (select reason from live.removal_reasons where removal_reasons.post_id = post_removals.post_id) as reason`,
+          '(post_id in (select id from rebuilt.hidden_posts) or post_id in (select id from rebuilt.posts))',
+        ),
+      ],
+    },
     redaction: {
       ends: reasonKey,
       rules: [
@@ -61,6 +72,7 @@ export const removedPostEvents = {
     fields: removalFields,
     affects: ['cache', 'timelines'],
     ifUndone: keepRemovals,
+    ifLost: 'harmless',
     redaction: { ends: reasonKey },
   }),
   /** The removed post is now deleted permanently. */
@@ -69,6 +81,16 @@ export const removedPostEvents = {
     fields: { postId: removalFields.postId, byOperator: field.flag },
     affects: ['subscriptions'],
     ifUndone: keepDeletions,
+    ifLost: {
+      recreate: [
+        // A post whose restoration is lost stays removed, and can be restored again.
+        removedRows(
+          'hidden_post_ids',
+          'author_id as owner, id as "postId"',
+          'not exists (select from live.posts where id = hidden_post_ids.id)',
+        ),
+      ],
+    },
     redaction: { ends: (event) => [postKey(event), votesKey(event)] },
   }),
 };

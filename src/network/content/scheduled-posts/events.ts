@@ -1,5 +1,6 @@
 import { defineEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
+import { removedRows } from '../../model/declarations/loss-rule.ts';
 import { parsePostId } from '../../model/values/post-id.ts';
 import { isRequestedDetails, type PostDetails, hasChannelOrTopics } from '../posts/details.ts';
 import { eraseContent, isErasedPost } from '../posts/redaction.ts';
@@ -44,6 +45,8 @@ const latestScheduled = defineEvent('PostScheduled', {
   },
   affects: [],
   ifUndone: keepUnpublished,
+  // The replaced revision must not be published. The query of `ScheduledPostCanceled` finds it.
+  ifLost: { recreate: [] },
   redaction: {
     ends: scheduleKey,
     rules: [
@@ -73,6 +76,7 @@ export const scheduledPostEvents = {
     fields: { scheduleId: field.id(parseScheduleId) },
     affects: [],
     ifUndone: keepUnpublished,
+    ifLost: { recreate: [removedRows('scheduled_posts', 'author_id as owner, id as "scheduleId", revision')] },
     redaction: { ends: scheduleKey },
   }),
   /** Follows `PostCreated` in the same commit. */
@@ -81,6 +85,7 @@ export const scheduledPostEvents = {
     fields: { scheduleId: field.id(parseScheduleId) },
     affects: [],
     ifUndone: keepUnpublished,
+    ifLost: 'harmless',
     redaction: { ends: scheduleKey },
   }),
   /** The author keeps the draft. `code` is the code of a user error. `ruleMessage` is the reason that `beforePost` gave, which may quote the post. */
@@ -95,6 +100,7 @@ export const scheduledPostEvents = {
       },
       affects: [],
       ifUndone: keepUnpublished,
+      ifLost: 'precaution',
     }),
   ),
 };

@@ -1,5 +1,6 @@
 import { defineEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
+import { addedRows } from '../../model/declarations/loss-rule.ts';
 import { parseChannelId } from '../../model/values/channel.ts';
 import { parsePostId } from '../../model/values/post-id.ts';
 import { removalAuthorities } from '../removals/authority.ts';
@@ -23,7 +24,23 @@ export const lockFields = {
 const change = { generation: 8, fields: lockFields, affects: ['subscriptions'] } as const;
 
 export const threadLockEvents = {
-  ThreadLocked: defineEvent('ThreadLocked', { ...change, ifUndone: repeatForPost('thread lock', 'threadId') }),
+  ThreadLocked: defineEvent('ThreadLocked', {
+    ...change,
+    ifUndone: repeatForPost('thread lock', 'threadId'),
+    ifLost: {
+      recreate: [
+        addedRows(
+          'thread_locks join rebuilt.entries on post_id = thread_id and not reposted',
+          'coalesce(channel_id, owner_id) as owner, thread_id as "threadId", authority, channel_id as "channelId"',
+          'locked',
+        ),
+      ],
+    },
+  }),
   /** Also lifts the locks of lower authorities. */
-  ThreadUnlocked: defineEvent('ThreadUnlocked', { ...change, ifUndone: repeatForPost('lifted thread lock', 'threadId') }),
+  ThreadUnlocked: defineEvent('ThreadUnlocked', {
+    ...change,
+    ifUndone: repeatForPost('lifted thread lock', 'threadId'),
+    ifLost: 'harmless',
+  }),
 };

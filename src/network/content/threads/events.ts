@@ -1,5 +1,6 @@
 import { defineEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
+import { addedRows } from '../../model/declarations/loss-rule.ts';
 import { parsePostId } from '../../model/values/post-id.ts';
 import { repeatForPost } from '../../model/declarations/withdrawal.ts';
 
@@ -19,12 +20,21 @@ export const threadEvents = {
     fields: { postId: field.id(parsePostId), rule: field.parsedBy(parseReplyRule) },
     affects: ['subscriptions'],
     ifUndone: repeatForPost('reply rule'),
+    ifLost: {
+      recreate: [
+        `select starter as owner, thread_id as "postId", rule
+          from (select distinct on (thread_id) * from live.answer_rules order by thread_id, place desc) a
+          where exists (select from rebuilt.posts where id = a.thread_id)
+            and not exists (select from rebuilt.answer_rules b where (b.thread_id, b.place) = (a.thread_id, a.place))`,
+      ],
+    },
   }),
   AnswerHidden: defineEvent('AnswerHidden', {
     generation: 4,
     fields,
     affects: ['cache', 'subscriptions'],
     ifUndone: repeatForPost('hidden thread post'),
+    ifLost: { recreate: [addedRows('hidden_answers', 'user_id as owner, post_id as "postId"', 'hides')] },
     redaction: { placeholder: true },
   }),
   AnswerUnhidden: defineEvent('AnswerUnhidden', {
@@ -32,6 +42,7 @@ export const threadEvents = {
     fields,
     affects: ['cache', 'subscriptions'],
     ifUndone: repeatForPost(),
+    ifLost: 'harmless',
     redaction: { placeholder: true },
   }),
   ThreadLeft: defineEvent('ThreadLeft', {

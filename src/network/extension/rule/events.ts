@@ -15,5 +15,6 @@ export const extensionEvents = {
     fields: { name: field.nonEmptyText.orNull() },
     affects: ['cache'],
     ifUndone: keepRequirement,
+    ifLost: 'precaution',
   }),
 };

@@ -15,6 +15,7 @@ export const serverIdentityEvents = {
     fields: { origin: field.text, sealedKey: field.text },
     affects: ['cache'],
     ifUndone: keepLatestKey,
+    ifLost: 'precaution',
   }),
 };
 

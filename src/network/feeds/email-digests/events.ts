@@ -17,6 +17,7 @@ export const digestEvents = {
       fields: { enabled: field.boolean, includesChannels: field.flag },
       affects: [],
       ifUndone: keepUnsubscribed,
+      ifLost: 'precaution',
       redaction: { placeholder: true },
     }),
   ),

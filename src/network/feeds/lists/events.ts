@@ -57,6 +57,7 @@ export const listEvents = {
     fields: { listId: field.id(parseListId) },
     affects: ['subscriptions'],
     ifUndone: repeatEnding('list deletion', 'ListCreated', 'listId'),
+    ifLost: 'harmless',
     redaction: { ends: titleKey },
   }),
   ListMemberAdded: defineEvent('ListMemberAdded', {
@@ -71,6 +72,7 @@ export const listEvents = {
     fields: { listId: field.id(parseListId), memberId: field.userId },
     affects: ['subscriptions'],
     ifUndone: repeatEnding('removed list member', 'ListMemberAdded', ({ listId, memberId }) => [listId, memberId].join()),
+    ifLost: 'harmless',
     redaction: { placeholder: true },
   }),
 };

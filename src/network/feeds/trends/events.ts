@@ -19,6 +19,7 @@ export const trendEvents = {
     fields: { kind: field.matching(isTrendKind), name: field.nonEmptyText.personal(), removed: field.boolean },
     affects: [],
     ifUndone: repeat('trend decision', ({ name }, { isLost }) => !isLost(name)),
+    ifLost: 'precaution',
     redaction: { keepBecause: 'the hashtag must stay out of the trends, and the moderation log names it' },
   }),
 };

@@ -1,6 +1,7 @@
 import { defineEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
 import { keepMutes, keepShutOut } from './recovery.ts';
+import { addedRows } from '../../model/declarations/loss-rule.ts';
 
 export const blockEvents = {
   /**
@@ -12,18 +13,21 @@ export const blockEvents = {
     fields: { blockedId: field.userId },
     affects: ['cache', 'timelines'],
     ifUndone: keepShutOut,
+    ifLost: { recreate: [addedRows('blocks', 'blocker as owner, blocked as "blockedId"')] },
   }),
   UserUnblocked: defineEvent('UserUnblocked', {
     generation: 2,
     fields: { blockedId: field.userId },
     affects: ['timelines'],
     ifUndone: keepShutOut,
+    ifLost: 'harmless',
   }),
   UserMuted: defineEvent('UserMuted', {
     generation: 2,
     fields: { mutedId: field.userId },
     affects: ['timelines'],
     ifUndone: keepMutes,
+    ifLost: { recreate: [addedRows('mutes', 'muter as owner, muted as "mutedId"')] },
     redaction: { placeholder: true },
   }),
   UserUnmuted: defineEvent('UserUnmuted', {
@@ -31,6 +35,7 @@ export const blockEvents = {
     fields: { mutedId: field.userId },
     affects: ['timelines'],
     ifUndone: keepMutes,
+    ifLost: 'harmless',
     redaction: { placeholder: true },
   }),
   /**
@@ -41,6 +46,7 @@ export const blockEvents = {
     fields: { mutedId: field.userId, until: field.integer },
     affects: [],
     ifUndone: keepMutes,
+    ifLost: 'harmless',
     redaction: { placeholder: true },
   }),
 };

@@ -1,5 +1,6 @@
 import { defineEvent, type DomainEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
+import { addedRows } from '../../model/declarations/loss-rule.ts';
 import { keepRestriction, switchedBy } from '../../model/declarations/undo-rule.ts';
 
 const keepBlocked = keepRestriction('blocked domain', { ...switchedBy('DomainBlocked', 'DomainUnblocked'), per: 'domain' });
@@ -12,6 +13,7 @@ export const domainBlockEvents = {
     fields: { domain: field.nonEmptyText },
     affects: ['timelines'],
     ifUndone: keepBlocked,
+    ifLost: { recreate: [addedRows('domain_blocks', 'user_id as owner, domain')] },
     redaction: { placeholder: true },
   }),
   DomainUnblocked: defineEvent('DomainUnblocked', {
@@ -19,6 +21,7 @@ export const domainBlockEvents = {
     fields: { domain: field.nonEmptyText },
     affects: ['timelines'],
     ifUndone: keepBlocked,
+    ifLost: 'harmless',
     redaction: { placeholder: true },
   }),
 };

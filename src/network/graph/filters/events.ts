@@ -2,6 +2,7 @@ import { defineEvent, type EventOf, type EventType } from '../../../events/event
 import { field } from '../../../events/fields.ts';
 import { areFilterContexts, isFilterAction, isFilterId, type Keyword } from './filter.ts';
 import { toPattern } from './patterns.ts';
+import { addedRows } from '../../model/declarations/loss-rule.ts';
 import { repeatEnding } from '../../model/declarations/withdrawal.ts';
 
 type OfFilter = { readonly filterId: string };
@@ -19,6 +20,7 @@ export const filterEvents = {
     fields: { word: field.text.personal(), until: field.integer.orNull() },
     affects: ['timelines'],
     ifUndone: 'harmless',
+    ifLost: { recreate: [addedRows('muted_words', 'user_id as owner, word, until')], nullable: ['until'], otherwise: 'harmless' },
     redaction: { rules: [{ fields: ['word'], until: wordKey, repair: ({ word }) => word === '' && { type: 'WordUnmuted', word } }] },
   }),
 
@@ -27,6 +29,7 @@ export const filterEvents = {
     fields: { word: field.text.personal() },
     affects: ['timelines'],
     ifUndone: repeatEnding('filter deletion', 'WordMuted', ({ word }) => toPattern(word as string)),
+    ifLost: 'harmless',
     redaction: { ends: wordKey, rules: [{ fields: ['word'], until: wordKey, endsItself: true }] },
   }),
 
@@ -59,6 +62,7 @@ export const filterEvents = {
     fields: { filterId: field.nonEmptyText },
     affects: ['timelines'],
     ifUndone: repeatEnding('filter deletion', 'FilterSaved', 'filterId'),
+    ifLost: 'harmless',
     redaction: { ends: filterKey },
   }),
 
@@ -89,6 +93,7 @@ export const filterEvents = {
     fields: { filterId: field.matching(isFilterId), id: field.matching(isFilterId) },
     affects: ['timelines'],
     ifUndone: repeatEnding('filter deletion', 'FilterKeywordSaved', ({ filterId, id }) => [filterId, id].join()),
+    ifLost: 'harmless',
     redaction: { ends: keywordKey },
   }),
 };

@@ -1,5 +1,6 @@
 import { defineEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
+import { addedRows, removedRows } from '../../model/declarations/loss-rule.ts';
 import { inChannel, keepRestriction, switchedBy } from '../../model/declarations/undo-rule.ts';
 import { keepShutOut } from '../blocks/recovery.ts';
 import { withAddedField } from '../../../events/added-field.ts';
@@ -10,9 +11,21 @@ const keepLocked = keepRestriction('private account', switchedBy('AccountLocked'
 
 export const followRequestEvents = {
   /** Makes the account private. Follows later in the log become requests, and existing followers remain. */
-  AccountLocked: defineEvent('AccountLocked', { generation: 4, fields: {}, affects: ['cache', 'timelines'], ifUndone: keepLocked }),
+  AccountLocked: defineEvent('AccountLocked', {
+    generation: 4,
+    fields: {},
+    affects: ['cache', 'timelines'],
+    ifUndone: keepLocked,
+    ifLost: { recreate: [addedRows('locks', 'user_id as owner', 'ended is null')] },
+  }),
   /** Makes the account public and accepts all pending requests. */
-  AccountUnlocked: defineEvent('AccountUnlocked', { generation: 4, fields: {}, affects: ['cache', 'subscriptions'], ifUndone: keepLocked }),
+  AccountUnlocked: defineEvent('AccountUnlocked', {
+    generation: 4,
+    fields: {},
+    affects: ['cache', 'subscriptions'],
+    ifUndone: keepLocked,
+    ifLost: 'harmless',
+  }),
   /** Has no effect unless a request is pending. */
   FollowerAccepted: defineEvent('FollowerAccepted', {
     generation: 4,
@@ -20,6 +33,13 @@ export const followRequestEvents = {
     affects: ['cache', 'subscriptions'],
     // Only a channel checks that a request is pending, so only there does this show that a removed follower is back.
     ifUndone: inChannel(keepShutOut, 'harmless'),
+    ifLost: {
+      recreate: [
+        // Otherwise a channel whose creation was lost would have a manager who is no member.
+        `${addedRows('follows', 'followee as owner, follower as "followerId"')}
+          except (select followee, follower from live.follows except select followee, follower from rebuilt.follow_requests)`,
+      ],
+    },
   }),
   /** Removes a follower or declines a request. */
   FollowerRemoved: withAddedField(
@@ -34,6 +54,14 @@ export const followRequestEvents = {
       },
       affects: ['cache', 'subscriptions'],
       ifUndone: keepShutOut,
+      ifLost: {
+        recreate: [
+          removedRows('follows', 'followee as owner, follower as "followerId"'),
+          // An invitation that was withdrawn, declined or used must not admit anyone.
+          `${removedRows('channel_invitations', 'channel_id as owner, user_id as "followerId"')}
+          except select followee, follower from live.follows`,
+        ],
+      },
     }),
   ),
 };

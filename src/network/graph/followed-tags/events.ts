@@ -29,6 +29,7 @@ export const followedTagEvents = {
     fields: { tag: field.text.personal() },
     affects: ['timelines'],
     ifUndone: repeatEnding('unfollowed hashtag', 'TagFollowed', ({ tag }) => toTagKey(tag as string)),
+    ifLost: 'harmless',
     redaction: { ends: followKey, rules: [{ fields: ['tag'], until: followKey, endsItself: true }] },
   }),
 };

@@ -21,6 +21,7 @@ export const followEvents = {
     fields: { followeeId: field.userId },
     affects: ['cache', 'timelines'],
     ifUndone: repeatEnding('ended follow', 'UserFollowed', 'followeeId'),
+    ifLost: 'harmless',
     redaction: { placeholder: true },
   }),
 };

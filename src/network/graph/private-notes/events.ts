@@ -29,6 +29,7 @@ export const privateNoteEvents = {
     fields: { otherId: field.userId },
     affects: ['cache'],
     ifUndone: repeatEnding('note deletion', 'PrivateNoteSaved', 'otherId'),
+    ifLost: 'harmless',
     redaction: { ends: noteKey, placeholder: true },
   }),
 };

@@ -1,5 +1,6 @@
 import { defineEvent, isText } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
+import { addedRows, removedRows } from '../../model/declarations/loss-rule.ts';
 import { isOperatorField, operatorField, type OperatorFlag } from '../../model/values/operator-flag.ts';
 import { isRecord } from '../../../platform/json.ts';
 import { hasValidDetails, profileDetailsOf, type ProfileDetails } from './profile-details.ts';
@@ -77,6 +78,16 @@ export const accountEvents = {
     personal: erasableParts,
     affects: ['cache', 'timelines'],
     ifUndone: repeat('profile change'),
+    ifLost: {
+      recreate: [
+        addedRows(
+          'users',
+          `id as owner, name, bio, avatar::jsonb, header::jsonb, coalesce(profile_fields, '[]')::jsonb as fields, bot, user_data as data`,
+        ),
+        addedRows('channels', 'id as owner, name, description as bio, picture::jsonb as avatar'),
+      ],
+      nullable: ['avatar', 'header', 'data'],
+    },
     redaction: { ends: (event) => erasableParts.filter((part) => event[part] !== undefined).map(profileKey), rules: profileRules },
     oldest(event) {
       if (event.data !== undefined) return { version: 4, generation: 6 };
@@ -118,6 +129,7 @@ export const accountEvents = {
     personal: ['passwordHash'],
     affects: ['sessions'],
     ifUndone: repeat('password change'),
+    ifLost: { recreate: [addedRows('users', 'id as owner, password_hash as "passwordHash"')] },
     redaction: { ends: passwordKey, rules: [passwordRule] },
     oldest: ({ byOperator, keptSession }) =>
       byOperator || keptSession !== undefined ? { version: 2, generation: 3 } : { version: 1, generation: 2 },
@@ -139,6 +151,7 @@ export const accountEvents = {
     fields: { codeHash: field.text.personal() },
     affects: [],
     ifUndone: keepLoginChange,
+    ifLost: { recreate: [addedRows('recovery_codes', 'user_id as owner, code_hash as "codeHash"')] },
     redaction: {
       ends: recoveryCodeKey,
       rules: [{ fields: ['codeHash'], until: recoveryCodeKey, repair: ({ codeHash }) => codeHash === '' && { type: 'RecoveryCodeUsed' } }],
@@ -150,6 +163,7 @@ export const accountEvents = {
     fields: {},
     affects: ['cache'],
     ifUndone: keepLoginChange,
+    ifLost: { recreate: [removedRows('recovery_codes', 'user_id as owner')] },
     redaction: { ends: recoveryCodeKey },
   }),
 
@@ -159,21 +173,35 @@ export const accountEvents = {
     fields: { sessionId: field.nonEmptyText },
     affects: ['sessions'],
     ifUndone: keepLoggedOut,
+    ifLost: 'harmless',
     redaction: { placeholder: true },
   }),
-  SessionsEnded: defineEvent('SessionsEnded', { generation: 3, fields: {}, affects: ['sessions'], ifUndone: 'harmless' }),
+  SessionsEnded: defineEvent('SessionsEnded', {
+    generation: 3,
+    fields: {},
+    affects: ['sessions'],
+    // A recovery ends these sessions by itself, but a repair does not.
+    ifUndone: 'harmless',
+    ifLost: {
+      recreate: [
+        'select id as owner from live.users a join rebuilt.users b using (id, password_hash) where a.sessions_from > b.sessions_from',
+      ],
+    },
+  }),
   /** The user and their content are hidden until the account is restored. */
   AccountSuspended: defineEvent('AccountSuspended', {
     generation: 3,
     fields: {},
     affects: ['cache', 'sessions', 'timelines'],
     ifUndone: inChannel(keepChannelStanding, keepStanding),
+    ifLost: { recreate: [addedRows('absences', 'user_id as owner', `state = 'suspended'`)] },
   }),
   AccountRestored: defineEvent('AccountRestored', {
     generation: 3,
     fields: {},
     affects: ['cache', 'timelines'],
     ifUndone: inChannel(keepChannelStanding, keepStanding),
+    ifLost: 'harmless',
   }),
 
   AccountDeleted: defineEvent<AccountDeleted, [true?]>({
@@ -182,6 +210,7 @@ export const accountEvents = {
     personal: [],
     affects: ['cache', 'sessions', 'timelines'],
     ifUndone: keepDeleted,
+    ifLost: { recreate: [addedRows('absences', 'user_id as owner', `state <> 'suspended'`)] },
     redaction: { ends: wholeStream },
     toFields: operatorField,
     fits: isOperatorField,

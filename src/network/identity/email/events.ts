@@ -2,6 +2,7 @@ import { defineEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
 import { languageOfTag } from '../../../i18n/text.ts';
 import type { Recipient } from '../../instance/mail/recipient.ts';
+import { addedRows } from '../../model/declarations/loss-rule.ts';
 import { repeat } from '../../model/declarations/withdrawal.ts';
 
 export interface ConfirmedAddress extends Recipient {
@@ -25,6 +26,11 @@ export const emailEvents = {
     },
     affects: [],
     ifUndone: repeat('email address change'),
+    ifLost: {
+      recreate: [
+        addedRows('email_addresses', `user_id as owner, revision, address, language, trusted_since as "trustedSince"`, `address <> ''`),
+      ],
+    },
     redaction: {
       ends: addressKey,
       rules: [
@@ -42,6 +48,7 @@ export const emailEvents = {
     fields: { revision: field.matching(isRevision) },
     affects: [],
     ifUndone: repeat('email address change'),
+    ifLost: { recreate: [addedRows('email_addresses', `user_id as owner, revision`, `address = ''`)] },
     redaction: { ends: addressKey },
   }),
 };

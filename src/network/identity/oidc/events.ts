@@ -1,6 +1,7 @@
 import { defineEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
 import { keepLoginChange } from '../accounts/recovery.ts';
+import { addedRows, removedRows } from '../../model/declarations/loss-rule.ts';
 
 const identityKey = () => 'identity';
 
@@ -11,6 +12,7 @@ export const identityEvents = {
     fields: { identity: field.text.personal() },
     affects: [],
     ifUndone: keepLoginChange,
+    ifLost: { recreate: [addedRows('identities', 'user_id as owner, identity')], otherwise: 'harmless' },
     redaction: {
       ends: identityKey,
       rules: [{ fields: ['identity'], until: identityKey, repair: ({ identity }) => identity === '' && { type: 'IdentityUnlinked' } }],
@@ -21,6 +23,7 @@ export const identityEvents = {
     fields: {},
     affects: ['cache'],
     ifUndone: keepLoginChange,
+    ifLost: { recreate: [removedRows('identities', 'user_id as owner')] },
     redaction: { ends: identityKey },
   }),
 };

@@ -1,6 +1,7 @@
 import { defineEvent } from '../../../events/event-types.ts';
 import { field, type ValuesOf } from '../../../events/fields.ts';
 import { keepLoginChange } from '../accounts/recovery.ts';
+import { removedRows } from '../../model/declarations/loss-rule.ts';
 
 const passkeyFields = {
   /** A hash of the credential's id, which may be long. */
@@ -23,6 +24,7 @@ export const passkeyEvents = {
     fields: passkeyFields,
     affects: [],
     ifUndone: keepLoginChange,
+    ifLost: 'harmless',
     redaction: {
       rules: [
         {
@@ -39,6 +41,7 @@ export const passkeyEvents = {
     fields: { keyId: field.nonEmptyText },
     affects: ['cache'],
     ifUndone: keepLoginChange,
+    ifLost: { recreate: [removedRows('passkeys', 'user_id as owner, key_id as "keyId"')] },
     redaction: { ends: passkeyKey, placeholder: true },
   }),
 };

@@ -24,6 +24,7 @@ export const postingDefaultEvents = {
     },
     affects: [],
     ifUndone: keepNarrower,
+    ifLost: 'precaution',
     redaction: { placeholder: true },
   }),
 

@@ -1,5 +1,6 @@
 import { defineEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
+import { addedRows, removedRows } from '../../model/declarations/loss-rule.ts';
 import { keepRestriction } from '../../model/declarations/undo-rule.ts';
 
 /**
@@ -25,6 +26,12 @@ export const privacyEvents = {
     upcasters: { 1: (fields) => fields },
     affects: [],
     ifUndone: keepPrivate,
+    ifLost: {
+      recreate: [
+        addedRows('privacy', 'user_id as owner, choice, true as "on"'),
+        removedRows('privacy', 'user_id as owner, choice, false as "on"'),
+      ],
+    },
     redaction: { placeholder: true },
   }),
 };

@@ -16,6 +16,7 @@ export const registrationEvents = {
     fields: { mode: field.oneOf(registrationModes) },
     affects: ['cache'],
     ifUndone: keepStricterMode,
+    ifLost: 'precaution',
   }),
 };
 

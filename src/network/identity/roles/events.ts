@@ -1,6 +1,7 @@
 import { defineEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
 import type { StreamName } from '../../../events/ids.ts';
+import { removedRows } from '../../model/declarations/loss-rule.ts';
 import { keepRestriction, type CarryOver } from '../../model/declarations/undo-rule.ts';
 
 export const operatorsStream = 'operators' as StreamName;
@@ -26,6 +27,7 @@ export const roleEvents = {
     fields: { operatorIds: field.userId.list() },
     affects: ['cache'],
     ifUndone: keepRemovedOperators,
+    ifLost: 'precaution',
   }),
   // The moderator role is recorded in the moderator's own stream.
   RoleGiven: defineEvent('RoleGiven', {
@@ -33,11 +35,13 @@ export const roleEvents = {
     fields: { by: field.userId },
     affects: ['cache', 'subscriptions'],
     ifUndone: keepRevoked,
+    ifLost: 'harmless',
   }),
   RoleTaken: defineEvent('RoleTaken', {
     generation: 4,
     fields: { by: field.userId },
     affects: ['cache', 'subscriptions'],
     ifUndone: keepRevoked,
+    ifLost: { recreate: [removedRows('moderators', 'user_id as owner, user_id as "by"')] },
   }),
 };

@@ -18,6 +18,7 @@ export const erasureEvents = {
     fields: { intervalMs: field.finiteNumber.orNull(), graceMs: field.finiteNumber },
     affects: ['cache'],
     ifUndone: { keeps: 'the erasure schedule', carryOver: (undone: readonly AnyEvent[]) => undone.slice(-1) },
+    ifLost: 'precaution',
   }),
 
   /** `attempt` counts the runs since the last completed one, from 1. `deletedBy` lets the next run finish this one's work. */

@@ -7,6 +7,18 @@ export const membersOnlyStream = 'members-only' as StreamName;
 const keepMembersOnly = keepStricter('members-only access', (event) => Number(event?.type === 'MembersOnlyEnabled'));
 
 export const membersOnlyEvents = {
-  MembersOnlyEnabled: defineEvent('MembersOnlyEnabled', { generation: 5, fields: {}, affects: ['cache'], ifUndone: keepMembersOnly }),
-  MembersOnlyDisabled: defineEvent('MembersOnlyDisabled', { generation: 5, fields: {}, affects: ['cache'], ifUndone: keepMembersOnly }),
+  MembersOnlyEnabled: defineEvent('MembersOnlyEnabled', {
+    generation: 5,
+    fields: {},
+    affects: ['cache'],
+    ifUndone: keepMembersOnly,
+    ifLost: 'precaution',
+  }),
+  MembersOnlyDisabled: defineEvent('MembersOnlyDisabled', {
+    generation: 5,
+    fields: {},
+    affects: ['cache'],
+    ifUndone: keepMembersOnly,
+    ifLost: 'precaution',
+  }),
 };

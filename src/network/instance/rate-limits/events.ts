@@ -26,5 +26,6 @@ export const rateEvents = {
     fields: { exempt: field.boolean },
     affects: ['cache'],
     ifUndone: keepLimited,
+    ifLost: 'precaution',
   }),
 };

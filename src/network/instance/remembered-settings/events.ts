@@ -17,5 +17,6 @@ export const rememberedSettingsEvents = {
     fields: { name: field.nonEmptyText, value: field.nonEmptyText, logId: field.nonEmptyText, location: field.nonEmptyText },
     affects: [],
     ifUndone: keepLatest,
+    ifLost: 'precaution',
   }),
 };

@@ -9,5 +9,6 @@ export const smallCommunityEvents = {
     affects: [],
     // A recovery must not let members invite again after an operator has stopped that.
     ifUndone: keepStricter('the end of the small-community mode', (event) => (event?.['on'] ? 0 : 1)),
+    ifLost: 'precaution',
   }),
 };

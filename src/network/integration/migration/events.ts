@@ -16,6 +16,7 @@ export const migrationEvents = {
     },
     affects: [],
     ifUndone: ({ subject, isOwned }: AnyEvent): UndoRule => (subject && !isOwned ? keepEndedFollows : 'harmless'),
+    ifLost: 'harmless',
     redaction: { placeholder: true },
   }),
   /** Gives a reply that was deleted before a migration its place in the thread. It is in the stream of the first user who replied below it. */

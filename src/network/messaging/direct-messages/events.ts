@@ -4,6 +4,7 @@ import { field } from '../../../events/fields.ts';
 import { isTimedId, type UserId } from '../../../events/ids.ts';
 import type { Branded } from '../../../platform/branded.ts';
 import { isRecord } from '../../../platform/json.ts';
+import { removedRows } from '../../model/declarations/loss-rule.ts';
 import { eraseImage, hasClips, isImage, isErasedImage, type Image } from '../../model/values/image.ts';
 import { postTime, type PostId } from '../../model/values/post-id.ts';
 import { isGroupChange, changesMembers, type GroupChange } from '../groups/change.ts';
@@ -44,6 +45,18 @@ export const messageEvents = {
     personal: ['text', 'media', 'contentWarning', 'remote'],
     affects: ['subscriptions'],
     ifUndone: keepDepartures,
+    ifLost: {
+      recreate: [
+        `with departed as (
+            select * from (select distinct on (conversation, user_id) * from live.group_members order by conversation, user_id, place desc) a
+            where not is_member and not exists (select from rebuilt.group_members b
+              where (b.conversation, b.user_id) = (a.conversation, a.user_id) and b.place >= a.place and not b.is_member))
+          select user_id as owner, overlay(gen_random_uuid()::text placing left(message_id::text, 15) from 1) as "messageId", '' as text,
+            conversation as "conversationId", '{"kind": "leave"}'::json as change,
+            (select array_remove(people, user_id::text) from live.sent_messages where id = message_id) as "to"
+          from departed`,
+      ],
+    },
     redaction: {
       rules: [
         {
@@ -85,6 +98,7 @@ export const messageEvents = {
     fields: { messageId: field.id(parseMessageId) },
     affects: ['subscriptions'],
     ifUndone: repeatEnding('message deletion', 'MessageSent', 'messageId'),
+    ifLost: { recreate: [removedRows('messages', 'sender as owner, id as "messageId"')] },
     redaction: { ends: messageKey },
   }),
 
@@ -101,6 +115,7 @@ export const messageEvents = {
     fields: { messageId: field.id(parseMessageId) },
     affects: ['subscriptions'],
     ifUndone: repeatEnding('removed like', 'MessageLiked', 'messageId'),
+    ifLost: 'harmless',
     redaction: { placeholder: true },
   }),
 };

@@ -1,6 +1,7 @@
 import { defineEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
 import { parseConversationId } from '../direct-messages/events.ts';
+import { removedRows } from '../../model/declarations/loss-rule.ts';
 import { keepRestriction } from '../../model/declarations/undo-rule.ts';
 
 const fields = { conversationId: field.id(parseConversationId) };
@@ -18,6 +19,7 @@ export const groupEvents = {
     fields,
     affects: [],
     ifUndone: keepForbidden,
+    ifLost: 'harmless',
     redaction: { placeholder: true },
   }),
   GroupRejoinForbidden: defineEvent('GroupRejoinForbidden', {
@@ -25,6 +27,7 @@ export const groupEvents = {
     fields,
     affects: [],
     ifUndone: keepForbidden,
+    ifLost: { recreate: [removedRows('rejoin_permissions', 'user_id as owner, conversation as "conversationId"')] },
     redaction: { placeholder: true },
   }),
 };

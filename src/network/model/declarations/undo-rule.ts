@@ -71,11 +71,6 @@ export type AnyEvent = { readonly type: string } & Readonly<Record<string, unkno
 /** `owner` is the user or channel in whose stream the event is. */
 export type UndoRuleChoice = (event: AnyEvent, owner: UserId | undefined) => UndoRule;
 
-/** Every event of the network declares this beside its fields. */
-export interface Undoable {
-  readonly ifUndone: UndoRule | UndoRuleChoice;
-}
-
 /** For an event of accounts that channels reuse. */
 export function inChannel(rule: UndoRule, otherwise: UndoRule): UndoRuleChoice {
   return (_, owner) => (owner !== undefined && isChannelId(owner) ? rule : otherwise);

@@ -41,3 +41,6 @@ export function restrictedToSql(post: string): string {
   const names = Object.fromEntries(restrictedAudiences.map((name) => [name, `'${name}'`])) as Record<RestrictedAudience, string>;
   return byAudience(post, { everyone: 'null', ...names });
 }
+
+/** The SQL expression for `PostDetails.visibility`. */
+export const visibilitySql = (post: string): string => `coalesce(${restrictedToSql(post)}, case when ${post}.unlisted then 'unlisted' end)`;

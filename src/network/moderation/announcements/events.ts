@@ -29,6 +29,7 @@ export const announcementEvents = {
     },
     affects: ['subscriptions'],
     ifUndone: keepChanges,
+    ifLost: 'harmless',
     redaction: {
       ends: textKey,
       rules: [
@@ -46,6 +47,7 @@ export const announcementEvents = {
     fields: { announcementId: field.id(parseAnnouncementId), by: field.userId },
     affects: ['subscriptions'],
     ifUndone: keepChanges,
+    ifLost: 'precaution',
     redaction: { ends: textKey },
   }),
 

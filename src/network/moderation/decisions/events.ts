@@ -3,6 +3,7 @@ import { defineEvent, type EventOf } from '../../../events/event-types.ts';
 import { field, type ValuesOf } from '../../../events/fields.ts';
 import { isTimedId } from '../../../events/ids.ts';
 import type { Branded } from '../../../platform/branded.ts';
+import { addedRows } from '../../model/declarations/loss-rule.ts';
 import { parsePostId } from '../../model/values/post-id.ts';
 import { parseReportId } from '../../model/values/report-id.ts';
 import { profileMeasures, strikeMeasures } from '../../model/values/strikes.ts';
@@ -80,6 +81,7 @@ const moderationDecided = defineEvent('ModerationDecided', {
   },
   affects: ['cache', 'subscriptions'],
   ifUndone: keepCase,
+  ifLost: 'harmless',
   redaction: { keepBecause: 'the moderation record outlives the account' },
 });
 
@@ -117,6 +119,7 @@ export const moderationEvents = {
       fields: { decisionId: field.id(parseDecisionId), words: moderationText.personal(), by: field.userId.optional() },
       affects: ['cache'],
       ifUndone: keepCase,
+      ifLost: 'harmless',
       redaction: { rules: [{ fields: ['words'] }] },
     }),
   ),
@@ -126,6 +129,7 @@ export const moderationEvents = {
     fields: { decisionId: field.id(parseDecisionId), by: field.userId, granted: field.boolean, words: moderationText.personal() },
     affects: ['cache', 'subscriptions'],
     ifUndone: keepCase,
+    ifLost: 'harmless',
     redaction: { keepBecause: 'the moderation record outlives the account' },
   }),
 
@@ -143,6 +147,7 @@ export const moderationEvents = {
     fields: { decisionId: field.id(parseDecisionId) },
     affects: ['cache', 'subscriptions'],
     ifUndone: keepCase,
+    ifLost: 'harmless',
   }),
   /** The user's posts and notifications now reach only their followers. */
   AccountLimited: defineEvent('AccountLimited', {
@@ -150,8 +155,15 @@ export const moderationEvents = {
     fields: {},
     affects: ['cache', 'timelines'],
     ifUndone: keepStanding,
+    ifLost: { recreate: [addedRows('limitations', 'user_id as owner')] },
   }),
-  AccountUnlimited: defineEvent('AccountUnlimited', { generation: 4, fields: {}, affects: ['cache', 'timelines'], ifUndone: keepStanding }),
+  AccountUnlimited: defineEvent('AccountUnlimited', {
+    generation: 4,
+    fields: {},
+    affects: ['cache', 'timelines'],
+    ifUndone: keepStanding,
+    ifLost: 'harmless',
+  }),
 };
 
 export type ModerationDecided = EventOf<typeof moderationEvents, 'ModerationDecided'>;

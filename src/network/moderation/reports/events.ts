@@ -46,6 +46,7 @@ export const reportEvents = {
     personal: ['reason'],
     affects: [],
     ifUndone: keepReports,
+    ifLost: 'harmless',
     redaction: {
       keepBecause: 'deleting an account must not remove reports',
       rules: [
@@ -83,6 +84,7 @@ export const reportEvents = {
     fields: { reportId: field.id(parseReportId) },
     affects: ['cache'],
     ifUndone: keepReports,
+    ifLost: 'harmless',
     redaction: { ends: reportKey },
   }),
 
@@ -95,6 +97,7 @@ export const reportEvents = {
       fields: { reportId: field.id(parseReportId), ofChannel: field.flag },
       affects: ['cache', 'subscriptions'],
       ifUndone: keepReports,
+      ifLost: 'harmless',
     }),
   ),
 };

@@ -30,6 +30,7 @@ export const trackerEvents = {
     fields: { trackerId: field.nonEmptyText, stoppedAt: field.integer },
     affects: [],
     ifUndone: repeatEnding('stopped tracker', 'TrackerLaunched', 'trackerId'),
+    ifLost: 'precaution',
     redaction: { placeholder: true },
   }),
 };

@@ -1,13 +1,12 @@
 import type { EventLog } from '../../../events/event-log.ts';
 import type { DomainEvent, EventType } from '../../../events/event-types.ts';
 import { streamOwner, type StreamName } from '../../../events/ids.ts';
-import { eventTypes } from '../../../network/events.ts';
+import { lossRules } from '../../../network/events.ts';
 import { noPassword } from '../../../network/identity/accounts/login-methods.ts';
 import { announcementStream } from '../../../network/moderation/announcements/events.ts';
 import { features } from '../../../network/registry.ts';
 import { findSystemStream } from '../../../network/system-streams.ts';
 import type { Addition } from './recreate-events.ts';
-import { typesWithoutRisk } from './restrictions.ts';
 
 // If a lost commit may have restricted something that cannot be recreated, whatever it may have protected is closed. The operator can undo
 // each of these steps.
@@ -37,8 +36,8 @@ const settings = features.flatMap((feature) => feature.settings ?? []);
 const inSystemStream = (event: DomainEvent): Addition => ({ stream: findSystemStream(event)!, event });
 
 function mayRestrict(type: string): boolean {
-  const { ifUndone = 'harmless' } = (eventTypes[type as EventType] ?? {}) as { ifUndone?: unknown };
-  return ifUndone !== 'harmless' && !typesWithoutRisk.includes(type as EventType);
+  const rule = lossRules.get(type) ?? 'harmless';
+  return (typeof rule === 'string' ? rule : rule.otherwise) !== 'harmless';
 }
 
 /** `types` are those of the witnessed events that could not be recreated. */

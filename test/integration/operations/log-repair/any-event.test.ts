@@ -32,7 +32,7 @@ test.for(seedsToRun(1))(
       // These messages list arbitrary recipients, so a group that loses its first one gets other founders.
       expect.soft(after.filter((line) => !before.has(line) && !line.includes('is in group'))).toEqual([]);
       const { covered } = await recreateEvents(asLog(commitsOf(repaired), log), readModels, operation);
-      expect.soft(covered, 'a row in restrictions.ts does not fit its event').toContain('UserBlocked');
+      expect.soft(covered, 'a row that `ifLost` selects does not fit its event').toContain('UserBlocked');
     }
   },
 );

@@ -12,7 +12,7 @@ import { silentLogger } from '../../../../src/platform/logger.ts';
 import { systemRandom } from '../../../../src/platform/random.ts';
 import { formatPosition } from '../../../../src/events/position.ts';
 import { findReadModels } from '../../../../src/operations/log-repair/read-models.ts';
-import { recreateEvents } from '../../../../src/operations/log-repair/give-up/recreate-events.ts';
+import { recreateEvents, recreations } from '../../../../src/operations/log-repair/give-up/recreate-events.ts';
 import type { Database, Queryable } from '../../../../src/projections/postgres/database.ts';
 import { scratchFolder } from '../../../../src/operations/log-repair/replace-file.ts';
 import { findBackups } from '../../../../src/operations/backup/find-backups.ts';
@@ -244,6 +244,36 @@ test('the tables with which a repair compares leave no samples of text in Postgr
   await recreateEvents(log, { ...readModels, database: watched }, operation);
   expect(sampled).toContain('posts.place');
   for (const name of ['posts.text', 'users.name']) expect(sampled).not.toContain(name);
+});
+
+test.for([
+  ['SessionsEnded', 'SessionsEnded', ['AccountSuspended']],
+  ['PostScheduled', 'ScheduledPostCanceled', ['AccountSuspended']],
+  ['WordMuted', 'WordMuted', []],
+] as const)('a lost %s is made up for by %s, or by %j if a table is damaged', async ([type, recreated, precautions]) => {
+  const log = await logOf(site.history.commits);
+  const { database, reach } = await postgres.project(log);
+  await reach((await log.tail())!.position);
+  const readModels = (await findReadModels(database))!;
+  const damaged = without(site.history, site.history.commits.findLast(({ events }) => events[0].type === type)!.commit);
+  async function appended() {
+    const { loss } = await repair(damaged, [], readModels);
+    return [loss!.recreated, loss!.precautions].map((additions) => additions.map(({ event }) => event.type));
+  }
+  expect(await appended()).toEqual([[recreated], []]);
+  for (const [table, column] of [
+    ['users', 'sessions_from'],
+    ['scheduled_posts', 'revision'],
+    ['muted_words', 'word'],
+  ])
+    await database.query({ text: `alter table ${readModels.network.schema}.${table} rename ${column} to damaged` });
+  expect(await appended()).toEqual([[], precautions]);
+});
+
+test('the deletion of an account is recreated first, a removal before its deletion, and a narrowing after an edit', () => {
+  const types = recreations.map(({ type }) => type);
+  const ofPosts: EventType[] = ['PostRemoved', 'PostDeleted', 'PostPurged', 'PostEdited', 'PostNarrowed', 'PostUnliked'];
+  expect([types[0], types.filter((type) => ofPosts.includes(type))]).toEqual(['AccountDeleted', ofPosts]);
 });
 
 describe('whichever commit is given up, nobody can read or do more, and the log is sound', () => {

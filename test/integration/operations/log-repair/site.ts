@@ -28,6 +28,11 @@ export async function createSite(folder: string) {
   await act(ann, 'editPost', `id: "${edited.id}", text: "Nothing to see"`);
   await act(ann, 'setWhoMayAnswer', `id: "${edited.id}", whoMayAnswer: NOBODY`);
   await act(ann, 'muteWord', 'word: "spoiler"');
+  const at = new Date(Date.now() + 86_400_000).toISOString();
+  const { schedulePost } = await ann.ask(
+    `mutation { schedulePost(input: { text: "Draft" }, scheduledAt: "${at}") { scheduledPost { id } } }`,
+  );
+  await act(ann, 'updateScheduledPost', `id: "${schedulePost.scheduledPost.id}", text: "Final"`);
   await act(bob, 'lockAccount');
   await act(ann, 'follow', 'handle: "bob"');
   await bob.post('For followers', { visibility: 'FOLLOWERS' });
@@ -49,6 +54,7 @@ export async function createSite(folder: string) {
   await act(cat, 'leaveGroup', `id: "${sent.sendMessage.message.conversation.id}"`);
   await act(ann, 'block', 'handle: "cat"');
   await send('cat', { type: 'ChangePassword', passwordHash: 'new' });
+  await send('cat', { type: 'EndSessions' });
   await send('dan', { type: 'SuspendAccount', byOperator: true });
   await send('eve', { type: 'DeleteAccount' });
   await system.runOperation({ job: 'members-only', arguments: { enabled: true } }, operation);

@@ -24,6 +24,7 @@ export const moveEvents = {
     fields: { aliasId: field.userId },
     affects: ['cache'],
     ifUndone: repeatEnding('removed alias', 'AliasAdded', 'aliasId'),
+    ifLost: 'precaution',
     redaction: { ends: aliasKey, placeholder: true },
   }),
   /** The profile of a local or remote user now points to another account. Each follower's own events record that they went along. */
@@ -32,6 +33,7 @@ export const moveEvents = {
     fields: { targetId: field.userId },
     affects: ['cache'],
     ifUndone: repeat('account move', ({ targetId }, { hasAccount }) => hasAccount(targetId as UserId)),
+    ifLost: 'precaution',
     redaction: { placeholder: true },
   }),
   AccountMoveCanceled: defineEvent('AccountMoveCanceled', {
@@ -39,6 +41,7 @@ export const moveEvents = {
     fields: {},
     affects: ['cache'],
     ifUndone: repeat('canceled move'),
+    ifLost: 'precaution',
   }),
 };
 

@@ -52,6 +52,7 @@ export const remoteActorEvents = {
     upcasters: { 1: (fields) => fields },
     affects: ['cache', 'timelines'],
     ifUndone: repeat(),
+    ifLost: 'harmless',
     redaction: {
       ends: actorKey,
       rules: [
@@ -71,5 +72,6 @@ export const remoteActorEvents = {
     fields: { lastUpdate: field.matching(isActorUpdate).optional() },
     affects: [],
     ifUndone: repeat(),
+    ifLost: 'harmless',
   }),
 };

@@ -10,5 +10,6 @@ export const expiryEvents = {
     fields: { postId: field.id(parsePostId) },
     affects: [],
     ifUndone: repeatForPost(),
+    ifLost: 'harmless',
   }),
 };

@@ -2,6 +2,7 @@ import { defineEvent, isId, isText, type EventOf } from '../../../../events/even
 import { field } from '../../../../events/fields.ts';
 import type { StreamName, UserId } from '../../../../events/ids.ts';
 import type { Issuer } from '../../accounts/issuers.ts';
+import { addedRows } from '../../../model/declarations/loss-rule.ts';
 import type { CarryOver } from '../../../model/declarations/undo-rule.ts';
 
 export const invitationStreamOf = (invitationId: string): StreamName => `invitation-${invitationId}` as StreamName;
@@ -101,6 +102,15 @@ export const invitationEvents = {
     fields: { invitationId: field.nonEmptyText, userIds: field.userId.list().personal() },
     affects: [],
     ifUndone: keepEnded,
+    ifLost: {
+      recreate: [
+        addedRows(
+          'invitation_uses',
+          `'invitation-' || invitation_id as stream, invitation_id as "invitationId", array[user_id] as "userIds"`,
+          'invitation_id in (select id from rebuilt.invitations)',
+        ),
+      ],
+    },
     redaction: {
       rules: [
         {
@@ -119,6 +129,7 @@ export const invitationEvents = {
     fields: { invitationId: field.nonEmptyText },
     affects: [],
     ifUndone: keepEnded,
+    ifLost: { recreate: [addedRows('ended_invitations', `'invitation-' || id as stream, id as "invitationId"`)] },
     redaction: { ends: invitationKey },
   }),
 

@@ -29,5 +29,6 @@ export const deletionEvents = {
     fields: {},
     affects: [],
     ifUndone: { ...repeat(), outlastsImport: true },
+    ifLost: 'harmless',
   }),
 };

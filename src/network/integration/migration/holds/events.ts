@@ -2,6 +2,7 @@ import { limits } from '../../../../config/limits.ts';
 import { defineEvent } from '../../../../events/event-types.ts';
 import { field } from '../../../../events/fields.ts';
 import type { StreamName } from '../../../../events/ids.ts';
+import { addedRows } from '../../../model/declarations/loss-rule.ts';
 import type { AnyEvent, CarryOver } from '../../../model/declarations/undo-rule.ts';
 
 // A hold is what a row has said about an audience, and what no account or post can show. Its subject may have no stream, so all holds share one.
@@ -41,5 +42,6 @@ export const holdEvents = {
     fields: { kind: field.oneOf(holdKinds), subjects: field.nonEmptyText.list(), isHeld: field.boolean },
     affects: [],
     ifUndone: keepHolds,
+    ifLost: { recreate: [addedRows('migration_holds', `'${holdsStream}' as stream, kind, array[subject] as subjects, true as "isHeld"`)] },
   }),
 };
