@@ -21,7 +21,6 @@ import {
 } from './archived-post.ts';
 import { type ReadContext, readObject, readAllRecords } from './reading.ts';
 import { checkFields } from './check-fields.ts';
-import { readSiteId } from '../people/site-id.ts';
 
 // The `outbox.json` of Mastodon, Starling and others is an ActivityPub OrderedCollection, with a `Create` for each post and an `Announce`
 // for each repost.
@@ -57,8 +56,7 @@ export async function readOutboxArchive(folder: Folder, file: InputFile, reading
   const username = asString(actor['preferredUsername']) ?? /\/(?:users\/|@)(\w+)$/.exec(actorId ?? '')?.[1];
   const network = folder.names.includes('private.json') ? 'starling' : 'activitypub';
   const marked = posts.map((post) => (deleted.has(post.id) ? { leftOut: skipReasons.deleted, ...post } : post));
-  const siteId = await readSiteId(folder);
-  return { folder, network, server, siteId, username, posts: marked, ...(await readAccount(folder, actor, server, reading)) };
+  return { folder, network, server, username, posts: marked, ...(await readAccount(folder, actor, server, reading)) };
 }
 
 /** A members-only site exports the narrower audience. The original one applies only where it again means "all members". */

@@ -3,10 +3,14 @@ import type { Origin } from '../personal/archived-account.ts';
 import { asString } from '../archive/archived-post.ts';
 import type { Folder } from '../folders/folder.ts';
 import { readObject } from '../archive/reading.ts';
+import type { JsonRecord } from '../text/records.ts';
 
 /** The id by which an export names its Starling site. Undefined for other archives, and for the exports of releases up to 0.6.0. */
+export const siteIdOf = (privateData: JsonRecord): string | undefined => asString(privateData['siteId']);
+
+/** For a reader that needs nothing else from `private.json`. */
 export async function readSiteId(folder: Folder): Promise<string | undefined> {
-  return asString((await readObject(folder.file('private.json')))['siteId']);
+  return siteIdOf(await readObject(folder.file('private.json')));
 }
 
 export type Site = Pick<Origin, 'server' | 'siteId'>;

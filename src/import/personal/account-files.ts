@@ -12,6 +12,7 @@ import type { JsonRecord } from '../text/records.ts';
 import { quote } from '../users.ts';
 import { toLocalHandle, skippedAddress, readAddresses } from './addresses-file.ts';
 import type { AccountData, Profile } from './archived-account.ts';
+import { siteIdOf } from '../people/site-id.ts';
 import { readLists, requireListTitle } from './lists-file.ts';
 import type { AddressListKind } from './remote-accounts.ts';
 import { parseFollowedTag } from '../../text/tags.ts';
@@ -25,7 +26,7 @@ export async function readAccount(
   actor: JsonRecord,
   server: string | undefined,
   reading: ReadContext,
-): Promise<{ account: AccountData; leftOut: Skipped[] }> {
+): Promise<{ account: AccountData; siteId: string | undefined; leftOut: Skipped[] }> {
   const privateFile = folder.file('private.json');
   const privateData = await readObject(privateFile);
   function stringList(name: string): string[] {
@@ -82,7 +83,7 @@ export async function readAccount(
     hiddenReplies: stringList('hiddenReplies'),
   };
   leftOut.push({ what: 'filters that are not valid here', count: getRecords(privateData, 'filters').length - account.filters.length });
-  return { account, leftOut: [leftOut, following.leftOut, blocked.leftOut, muted.leftOut].flat() };
+  return { account, siteId: siteIdOf(privateData), leftOut: [leftOut, following.leftOut, blocked.leftOut, muted.leftOut].flat() };
 }
 
 function parseProfile(actor: JsonRecord): Profile {

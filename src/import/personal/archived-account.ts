@@ -43,7 +43,7 @@ export interface Origin {
   readonly server: string | undefined;
   /** The owner's id on a server where a username can pass to someone else. */
   readonly accountId?: string | undefined;
-  /** From `readSiteId`. It takes the place of `server` in the owner's identity. */
+  /** From `siteIdOf`. It takes the place of `server` in the owner's identity. */
   readonly siteId?: string | undefined;
 }
 
