@@ -10,7 +10,7 @@ import { findFollowingFile, type Following, readFollowing } from './personal/fol
 import { type ArchivedMessage, readMessages } from './personal/messages-file.ts';
 import { countUnimported, findIgnoredFiles } from './personal/unimported.ts';
 import { type CheckContext, emptyUserIndex, type UserIndex, buildUserIndex } from './user-index.ts';
-import { hasAuthors, hasIds, type PostsFile, readPosts } from './posts-file.ts';
+import { hasAuthors, hasIds, type OnExcluded, type PostsFile, readPosts } from './posts-file.ts';
 import { openPosts, type PostsFormat } from './posts-format.ts';
 import { openReactions, type ReactionsFile, readReactions } from './reactions-file.ts';
 import { ImportFileError } from './text/import-file-error.ts';
@@ -73,6 +73,8 @@ export interface CheckedFiles {
   readonly messages: readonly ArchivedMessage[];
   /** Authors of followers-only posts, and owners of private accounts, each with a hash of those posts. */
   readonly privateAuthors: ReadonlyMap<FileUser, string>;
+  /** Whether a column excludes rows of the posts table, and the named authors of those that are private. */
+  readonly excluded: { readonly hasRows: boolean; readonly privateAuthors: ReadonlySet<FileUser> };
   readonly leftOut: readonly Skipped[];
   readonly ignored: readonly Ignored[];
   /** Posts for all members of a members-only site, which become followers-only. */
@@ -113,6 +115,7 @@ export async function checkFiles(files: ImportFiles, context: CheckContext): Pro
     privateAuthors: new Map(),
     privatelyMentioned: new Set(),
     ids: new Set(),
+    excluded: { hasRows: false, privateAuthors: new Set() },
     media,
     onSkipped: skippedRows.add,
   };
@@ -173,6 +176,7 @@ export async function checkFiles(files: ImportFiles, context: CheckContext): Pro
     messages: messages?.sent ?? [],
     newcomers: [...state.newcomers],
     privateAuthors: state.privateAuthors,
+    excluded: state.excluded,
     leftOut: leftOut.filter(({ count }) => count > 0),
     ignored: reading.ignored.list((column) => reasons.some((what) => what.endsWith(excludedReason('', column)))),
     privatelyMentioned: state.privatelyMentioned,
@@ -196,6 +200,7 @@ interface CheckState extends CheckContext {
   readonly newcomers: Set<FileUser>;
   readonly privateAuthors: Map<FileUser, string>;
   readonly privatelyMentioned: Set<Handle>;
+  readonly excluded: { hasRows: boolean; readonly privateAuthors: Set<FileUser> };
   /** Post ids. */
   readonly ids: Set<string>;
   readonly media: { images: number; others: number };
@@ -204,14 +209,18 @@ interface CheckState extends CheckContext {
 
 async function checkPosts(
   posts: PostsFile,
-  { userIndex, newcomers, privateAuthors, privatelyMentioned, ids, media, signal, count: reportRows, onSkipped }: CheckState,
+  { userIndex, newcomers, privateAuthors, privatelyMentioned, excluded, ids, media, signal, count: reportRows, onSkipped }: CheckState,
 ): Promise<{ count: number; longestText: number }> {
   const areAuthored = hasAuthors(posts);
   const checkOrder = posts.format === 'archive' ? () => undefined : createOrderCheck(posts.path);
   let count = 0;
   let longestText = 1;
   let hasKnownAuthor = false;
-  for await (const batch of readPosts(posts, onSkipped)) {
+  const onExcluded: OnExcluded = (privatePost) => {
+    excluded.hasRows = true;
+    if (privatePost?.author !== undefined) excluded.privateAuthors.add(privatePost.author);
+  };
+  for await (const batch of readPosts(posts, onSkipped, onExcluded)) {
     signal.throwIfAborted();
     // The records of an archive were counted when it was opened.
     if (posts.format !== 'archive') reportRows(batch.length);

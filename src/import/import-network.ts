@@ -1,3 +1,4 @@
+import { hash } from 'node:crypto';
 import { limits } from '../config/limits.ts';
 import { repairThreads } from './archive/threads.ts';
 import { createCommandIds, withAuthors } from './authors.ts';
@@ -15,7 +16,8 @@ import { importProfile } from './personal/import-profile.ts';
 import { importBlocksAndMutes, importFollowing, importFollowsAmongArchives } from './personal/import-relations.ts';
 import { ItemImporter } from './personal/item-importer.ts';
 import { ImageImport } from './images/import-images.ts';
-import { type PostsFile, readPosts } from './posts-file.ts';
+import { hasAuthors, type Post, type PostsFile, readPosts } from './posts-file.ts';
+import { findNowPrivatePosts } from './private-rows.ts';
 import { type Reaction, readReactions } from './reactions-file.ts';
 import { type InactiveUser, createInactiveUsers } from './sending/inactive-users.ts';
 import { type Phase, type PhaseResult, runPhase } from './sending/run-phase.ts';
@@ -26,9 +28,9 @@ import { ImportFailed } from './import-failed.ts';
 import { createAccounts } from './people/accounts.ts';
 import { digestOfTables } from './people/file-origins.ts';
 import { withoutNamesakes } from './people/mentions.ts';
-import { planUsers } from './people/plan-users.ts';
+import { planUsers, type UsersPlan } from './people/plan-users.ts';
 import { recordOrigins, registration } from './people/register.ts';
-import { narrowEarlierPosts } from './narrow-posts.ts';
+import { narrowEarlierPosts, narrowPost } from './narrow-posts.ts';
 import { withRedatedIds } from './redated-posts.ts';
 import type { CheckContext } from './user-index.ts';
 
@@ -70,6 +72,8 @@ export interface ImportSummary {
   readonly presumedPrivate?: number;
   /** Posts that the files would make public, but that an earlier import made followers-only. */
   readonly stayPrivate?: number;
+  /** The table excludes rows, and an earlier import may have created posts from them. */
+  readonly skippedMayExist?: true;
   readonly elapsedMs: number;
 }
 
@@ -128,6 +132,12 @@ export async function importCheckedFiles(
   const earlier = files.posts?.format === 'archive' ? await findEarlierImports(files.posts, context) : undefined;
   const privateAuthors = new Map(files.privateAuthors);
   for (const owner of earlier ? findSettledOwners(earlier.archive) : []) privateAuthors.delete(owner);
+  // Someone whose rows are all private is not among the users.
+  const skippedMayExist =
+    files.excluded.hasRows && (existing.size > 0 || (await localAccounts.matchAll([...files.excluded.privateAuthors], () => [])).size > 0);
+  const nowPrivate = skippedMayExist ? await findNowPrivate(files, plan, request.seed, context) : [];
+  for (const { author, postId } of nowPrivate)
+    privateAuthors.set(author, hash('sha256', `${privateAuthors.get(author) ?? ''} ${postId}`, 'base64url').slice(0, 22));
   let posts = earlier?.archive ?? files.posts;
   const images = files.hasImages ? new ImageImport(posts!, { ...context, uploader: await context.openUploader?.() }) : undefined;
   if (images) posts = await images.check(readLinked(posts!, new Map()));
@@ -180,6 +190,7 @@ export async function importCheckedFiles(
       toCommand: (user) =>
         commandRequest(commandIdOf('lock', handleOf(user), privateAuthors.get(user)!), { type: 'ChangeLock', locked: true }),
     });
+  for (const { author, postId, closed } of nowPrivate) if (!closed) await narrowPost(idOf(author), postId, 'followers', importer);
   const imported: ImportedPosts = new Map();
   let posted = emptyResult;
   if (posts !== undefined) {
@@ -219,7 +230,7 @@ export async function importCheckedFiles(
   }
   if (files.messages.length > 0) await importMessages(files.messages, localAccounts, importer, context);
   const allLeftOut = [...leftOut, ...(images?.leftOut ?? []), ...importer.leftOut];
-  const warnings = earlier?.warnings ?? [];
+  const warnings = earlier?.warnings ?? nowPrivate.map(({ postId }) => skippedItem(nowPrivateWarning, postId));
   const ignored = files.ignored.flatMap(({ path, kind, names }) => names.map((name) => skippedItem(`ignored ${kind}`, `${path}: ${name}`)));
   await context.writeReport?.([...warnings, ...allLeftOut, ...ignored]);
   const { follow: personalFollows = 0, ...added } = importer.added;
@@ -238,8 +249,19 @@ export async function importCheckedFiles(
     ...(warnings.length > 0 && { warnings: sumByReason(warnings) }),
     ...(warnings.length + allLeftOut.length > 0 && { examples: examplesByReason([...warnings, ...allLeftOut]) }),
     ...(earlier?.stayPrivate && { stayPrivate: earlier.stayPrivate }),
+    ...(skippedMayExist && { skippedMayExist }),
     ...noticesAbout({ ...files, posts }),
   };
+}
+
+/** The table does not say who could read them, and the author's followers may be too many. */
+const nowPrivateWarning = 'posts of an earlier import that are now followers-only, because their rows are private';
+
+async function findNowPrivate({ posts }: CheckedFiles, { authors }: UsersPlan, seed: number, context: ImportContext) {
+  if (posts?.format !== 'table' || (!hasAuthors(posts) && authors.users.length === 0)) return [];
+  const database = await context.readModels?.();
+  const assignAuthors = (batches: AsyncIterable<readonly Post[]>) => withAuthors(batches, authors, seed);
+  return database ? findNowPrivatePosts(posts, assignAuthors, database, context.signal) : [];
 }
 
 /**

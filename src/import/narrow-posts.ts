@@ -38,13 +38,22 @@ export async function narrowEarlierPosts(
       values: [plainArray([...stated.keys()])],
     })) {
       const visibility = isPublicOrUnlisted(stated.get(postId)) ? 'unlisted' : 'followers';
-      if (visibility === 'followers' || !unlisted)
-        await importer.send('audience restriction', authorId, `${postId} ${visibility}`, {
-          type: 'NarrowPost',
-          postId,
-          visibility,
-          byOperator: true,
-        });
+      if (visibility === 'followers' || !unlisted) await narrowPost(authorId, postId, visibility, importer);
     }
   }
+}
+
+/** The caller has checked that the post's audience is wider. */
+export async function narrowPost(
+  author: UserId,
+  postId: PostId,
+  visibility: 'unlisted' | 'followers',
+  importer: ItemImporter,
+): Promise<void> {
+  await importer.send('audience restriction', author, `${postId} ${visibility}`, {
+    type: 'NarrowPost',
+    postId,
+    visibility,
+    byOperator: true,
+  });
 }

@@ -37,6 +37,8 @@ export interface Post extends Links, PostImages {
   readonly details?: PostDetails;
   /** It becomes followers-only, because nothing says that it was public. */
   readonly isPresumedPrivate?: true;
+  /** It must not be imported. Only `readWithPrivateRows` yields such posts. */
+  readonly isPrivateRow?: true;
   /** Set only for rows with images. */
   readonly line?: number;
   /** The id assigned by an earlier import. */
@@ -132,22 +134,34 @@ export function hasAuthors(file: PostsFile): boolean {
  * Yields batches in file order, or reversed for a newest-first table.
  * @throws {ImportFileError} at the first invalid post.
  */
-export function readPosts(file: PostsFile, onSkipped?: OnSkipped): AsyncGenerator<readonly Post[]> {
+export function readPosts(file: PostsFile, onSkipped?: OnSkipped, onExcluded?: OnExcluded): AsyncGenerator<readonly Post[]> {
   if (file.format === 'archive') return inBatches(file.posts);
   if (file.format === 'lines') return readPostLines(file, onSkipped);
-  return withoutExcluded(file, file.areNewestFirst ? readReversed(file) : readPostRows(file), onSkipped);
+  return withoutExcluded(file, { onSkipped, onExcluded });
 }
 
-/** `lacksAudience` is set on a row that does not say who can read it. `isPrivate` is set on a row that is excluded for its audience. */
-type TableRow =
-  | (Post & { readonly lacksAudience?: true; readonly isTooLong?: true })
-  | (Excluded & Pick<Post, 'id' | 'line'> & { readonly isPrivate: boolean });
+/** Called for each row that a column excludes. `privatePost` is set if the row is excluded for its audience, and is otherwise valid. */
+export type OnExcluded = (privatePost: Post | undefined) => void;
+
+/** Like `readPosts`, but also yields the rows that are skipped as private, so that their earlier posts can be found. */
+export function readWithPrivateRows(file: PostsTable): AsyncGenerator<readonly Post[]> {
+  return withoutExcluded(file, { keepsPrivateRows: true });
+}
+
+/** `lacksAudience` is set on a row that does not say who can read it. */
+type PostRow = Post & { readonly lacksAudience?: true; readonly isTooLong?: true };
+
+/** `isPrivate` is set on a row that is excluded for its audience. */
+type TableRow = PostRow | (Excluded & Pick<Post, 'id' | 'line'> & { readonly isPrivate: boolean; readonly privatePost?: Post });
 
 /** A repost goes with its original, because its row may repeat the text. A reply in a private thread is not public by default. */
 async function* withoutExcluded(
   file: PostsTable,
-  batches: AsyncIterable<readonly TableRow[]>,
-  onSkipped?: OnSkipped,
+  {
+    onSkipped,
+    onExcluded,
+    keepsPrivateRows,
+  }: { onSkipped?: OnSkipped | undefined; onExcluded?: OnExcluded | undefined; keepsPrivateRows?: true },
 ): AsyncGenerator<readonly Post[]> {
   const [excludedIds, privateIds] = [new Set<string | undefined>(), new Set<string | undefined>()];
   const tooLongIds = new Set<string | undefined>();
@@ -162,14 +176,19 @@ async function* withoutExcluded(
     onSkipped?.(skippedItem(what, id ?? (line ? `line ${line}` : '')));
     return [];
   }
+  function exclude(row: TableRow, what: string, isPrivate: boolean, privatePost: Post | undefined): Post | [] {
+    skip(row, what, isPrivate);
+    onExcluded?.(privatePost);
+    return keepsPrivateRows && privatePost ? { ...privatePost, isPrivateRow: true } : [];
+  }
   function screen(row: TableRow): Post | [] {
     checkRepeatedId(row.id, 'excludedBy' in row ? 'excluded' : (row.details?.visibility ?? 'public'));
-    if ('excludedBy' in row) return skip(row, excludedReason('posts', row.excludedBy), row.isPrivate);
+    if ('excludedBy' in row) return exclude(row, excludedReason('posts', row.excludedBy), row.isPrivate, row.privatePost);
     const { lacksAudience = false, isTooLong, ...post } = row;
     if (tooLongIds.has(post.reposts)) return skip(row, 'reposts of posts that are too long', false);
     if (excludedIds.has(post.reposts) || privateIds.has(post.reposts)) return skip(row, 'reposts of private or deleted posts', false);
     if (privateIds.has(post.replyTo) && lacksAudience)
-      return skip(row, 'replies to private posts that have no audience of their own', true);
+      return exclude(row, 'replies to private posts that have no audience of their own', true, post);
     if (post.id !== undefined && post.details?.visibility === 'followers') privateIds.add(post.id);
     if (post.reposts === undefined) checkAudience(post, lacksAudience);
     if (isTooLong) {
@@ -180,7 +199,7 @@ async function* withoutExcluded(
     if (lacksAudience) parentIds.add(post.replyTo);
     return post;
   }
-  for await (const batch of batches) yield batch.flatMap((row) => screen(row));
+  for await (const batch of file.areNewestFirst ? readReversed(file) : readPostRows(file)) yield batch.flatMap((row) => screen(row));
 }
 
 /** An empty cell does not mean "public" in a row of an author whom the file makes private, or if other rows say both "public" and "followers". */
@@ -260,7 +279,7 @@ async function* readPostRows(file: PostsTable): AsyncGenerator<readonly TableRow
 
 /** Returns the post, an error message, or undefined for a row to skip. */
 function parseRow(row: Row, file: PostsTable): TableRow | string | undefined {
-  const { layout, naming, writer } = file;
+  const { layout } = file;
   if (isBlank(row) || isRowCount(row, file)) return undefined;
   if (isRepeatedHeader(row, layout.header)) return checkRepeatedHeader(row, layout.header!);
   if (isOtherHeader(row, file)) return 'a second header has other columns: import the two tables separately';
@@ -277,10 +296,16 @@ function parseRow(row: Row, file: PostsTable): TableRow | string | undefined {
   if (marked) {
     const id = parseFileId(row[file.links?.id ?? -1]);
     const isPrivate = audienceMarks(row, file).some(({ at, mark }) => mark(row[at] ?? '') === 'skip');
-    return { ...marked, isPrivate, ...(id !== undefined && { id }) };
+    // Its audience may be one that Starling does not know, and is no part of a post's id.
+    const post = isPrivate ? parsePost(row, { ...file, details: undefined }) : undefined;
+    return { ...marked, isPrivate, ...(typeof post === 'object' && { privatePost: post }), ...(id !== undefined && { id }) };
   }
-  const incomplete = checkGuardCells(row, file);
-  if (incomplete !== undefined) return incomplete;
+  return checkGuardCells(row, file) ?? parsePost(row, file);
+}
+
+/** Returns the post, or an error message. */
+function parsePost(row: Row, file: PostsTable): PostRow | string {
+  const { naming, writer } = file;
   const time = file.date && parseDateCell(row[file.date.at] ?? '', file.date.now);
   if (typeof time === 'string')
     return `${time}. Correct it, name another column with --date-column, or date all posts today with --date-column none`;

@@ -25,7 +25,7 @@ export function* summaryLines(summary: ImportSummary, args: ImportFlags): Genera
   if (absent.length > 0) yield `Skipped these inactive accounts and everything that involves them: ${formatInactive(absent)}.`;
   if (summary.narrowed) yield `${describeNarrowed(summary.narrowed)} They are followers-only here, because this site is not members-only.`;
   yield* itemized('Skipped', leftOut, examples);
-  if (knownUsers > 0 && leftOut.some(({ what }) => what.endsWith(' excludes')))
+  if (summary.skippedMayExist)
     yield 'Skipping a row does not remove a post that an earlier import created. To delete one, run "starling post delete ID".';
   yield* ignoredLines('Ignored', summary);
   yield* itemized('Warning', warnings, examples);

@@ -266,6 +266,55 @@ test("a table's row narrows the post of an earlier import", async () => {
   expect(await postsOn(ben, 'yan')).toEqual([{ text: 'Fine' }]);
 });
 
+describe('a row that is now marked as private', () => {
+  const textsOf = async (handle: string) => {
+    await system.caughtUp();
+    return (await postsOn(ben, handle)).map(({ text }: { text: string }) => text).toSorted();
+  };
+
+  test('narrows the earlier post and its replies, and makes their authors private', async () => {
+    const rows = (mark: string) => `id,author,text,in_reply_to,is_private\n1,abe,Oops,,${mark}\n2,abe,Fine,,\n3,bea,Indeed,1,\n`;
+    await importFile('posts.csv', rows(''));
+    const summary = await importFile('posts.csv', rows('true'));
+    expect(summary).toMatchObject({ locked: 2, added: { 'audience restriction': 2 }, warnings: [{ count: 2 }], skippedMayExist: true });
+    expect([await textsOf('abe'), await textsOf('bea')]).toEqual([['Fine'], []]);
+
+    const again = await importFile('posts.csv', `${rows('true')}4,abe,New,,\n`);
+    expect([again.locked, again.added]).toEqual([undefined, undefined]);
+    expect(await textsOf('abe')).toEqual(['Fine', 'New']);
+  });
+
+  test.for([
+    ['cal', undefined, undefined],
+    ['dee', 'none', undefined],
+    ['eli', undefined, 'none'],
+  ] as const)('is found if it is the only row of %s, with the date columns %s and %s', async ([author, first, second]) => {
+    await importFile('posts.csv', `author,text,created_at\n${author},Oops,2019-03-04\n`, { dateColumn: first });
+    expect(await textsOf(author)).toEqual(['Oops']);
+    await importFile('posts.csv', `author,text,created_at,is_private\n${author},Oops,2019-03-04,true\n`, { dateColumn: second });
+    expect(await textsOf(author)).toEqual([]);
+  });
+
+  test('leaves the post of a public row with the same text', async () => {
+    const table = 'author,text,is_private\nfox,Hello,true\nfox,Hello,false\n';
+    expect((await importFile('posts.csv', table)).skippedMayExist).toBeUndefined();
+    const { locked, warnings } = await importFile('posts.csv', table);
+    expect([locked, warnings, await textsOf('fox')]).toEqual([undefined, undefined, ['Hello']]);
+  });
+
+  test('narrows one of two posts with the same text', async () => {
+    await importFile('posts.csv', 'author,text\ngil,Hello\ngil,Hello\n');
+    await importFile('posts.csv', 'author,text,is_private\ngil,Hello,true\ngil,Hello,false\n');
+    expect(await textsOf('gil')).toEqual(['Hello']);
+  });
+
+  test('differs from a deleted row, whose post stays', async () => {
+    await importFile('posts.csv', 'author,text\nhux,Gone\nhux,Fine\n');
+    const { locked, skippedMayExist } = await importFile('posts.csv', 'author,text,deleted\nhux,Gone,true\nhux,Fine,false\n');
+    expect([locked, skippedMayExist, await textsOf('hux')]).toEqual([undefined, true, ['Fine', 'Gone']]);
+  });
+});
+
 test('a post keeps the date that also marks undated posts', async () => {
   await importFile('posts.csv', 'author,text,created_at\nzoe,New year,2020-01-01\n');
   expect(await postsOn(ben, 'zoe', 'createdAt')).toEqual([{ createdAt: expect.stringMatching(/^2020-01-01T00:00:00/) }]);
