@@ -20,7 +20,10 @@ export async function* readDecoded(file: InputFile): AsyncGenerator<TextBlock> {
   let isOldMac: boolean | undefined;
   let line = 1;
   let bytes: Buffer | undefined;
-  const withLineFeeds = (text: string) => ((isOldMac ??= endsLinesWithCr(text)) ? text.replaceAll(/\r\n?/g, '\n') : text);
+  const withLineFeeds = (text: string) => {
+    isOldMac ??= endsLinesWithCr(text);
+    return isOldMac ? text.replaceAll(/\r\n?/g, '\n') : text;
+  };
   try {
     for await (bytes of readBytes(file)) {
       decoder ??= new TextDecoder(encodingOf(bytes), { fatal: true, ignoreBOM: true });

@@ -10,7 +10,6 @@ import { readRecords } from '../../../src/import/text/records.ts';
 import { readCells } from '../../../src/import/text/rows.ts';
 import type { FileUser } from '../../../src/import/users.ts';
 import { readRows } from '../../../src/operations/migrate/read-rows.ts';
-import type { OperationContext } from '../../../src/operations/runtime/context.ts';
 import { decodeFile } from '../../../src/text/decoder.ts';
 import { readDomainList } from '../../../src/text/domain-list.ts';
 import { readListFile, toAccountInputs } from '../../../web/site/integration/import/account-list.ts';
@@ -41,7 +40,7 @@ async function reactionsIn(reactions: string) {
 
 async function migratedIn(path: string) {
   const types: string[] = [];
-  await readRows(path, { now: Date.UTC(2026, 0), mode: 'update' }, quiet as unknown as OperationContext, ({ type }) => types.push(type));
+  await readRows(path, { now: Date.UTC(2026, 0), mode: 'update' }, quiet, ({ type }) => types.push(type));
   return types;
 }
 
