@@ -1,18 +1,16 @@
 // Generated from each feature's public-events.ts by `npm run generate`. Do not edit.
 
-/** Every type of event that this version knows. Later versions add more. */
-export type FeedEventType = keyof EventData;
-
-type DefaultType = Exclude<FeedEventType, 'post.narrowed' | 'post.purged' | 'post.restored' | 'thread.locked' | 'thread.unlocked'>;
-
 /**
- * An event of the feed. Check `type` to narrow `data`, and ignore unknown types. Without a type argument, the union never grows, so it
- * lacks the newest types. `FeedEvent<FeedEventType>` has them all.
+ * The type of an event. Any release may add types. The pattern that begins with `%` stands for those, so that a `switch` needs a default
+ * case. Plain `string` would keep `type` from narrowing `data`.
  */
-export type FeedEvent<Type extends FeedEventType = DefaultType> = {
+export type FeedEventType = keyof EventData | `%${string}`;
+
+/** An event of the feed. Check `type` to narrow `data`, and ignore the types that you do not know. */
+export type FeedEvent<Type extends FeedEventType = FeedEventType> = {
   [Each in Type]: {
     readonly type: Each;
-    readonly data: EventData[Each];
+    readonly data: Each extends keyof EventData ? EventData[Each] : Readonly<Record<string, unknown>>;
     /** Identifies the event, and is a cursor for `after`. A later event has a greater id when you compare them as strings. */
     readonly id: string;
     /** When the event was recorded, in ISO 8601 format. Clocks can be corrected, so order events by `id`. */
@@ -29,7 +27,7 @@ export type FeedEvent<Type extends FeedEventType = DefaultType> = {
 }[Type];
 
 /** The response of `GET /events`, and the body of a webhook. */
-export interface FeedPage<Type extends FeedEventType = DefaultType> {
+export interface FeedPage<Type extends FeedEventType = FeedEventType> {
   readonly events: readonly FeedEvent<Type>[];
   /** The `after` of the next request. It advances even if no event matched. */
   readonly next: string;

@@ -6,7 +6,7 @@ export type { GraphqlError, UserError } from './error.ts';
 export type { FeedEvent, FeedEventType, FeedPage } from './events.ts';
 export type { MigrateOptions, MigrationTotals } from './migrate.ts';
 export type { MigrationRow } from './migration-rows.ts';
-export type { ChannelNotificationKind, FeedNotification, ModerationNotificationKind } from './notifications.ts';
+export type { FeedNotification } from './notifications.ts';
 export type {
   Client,
   ClientOptions,

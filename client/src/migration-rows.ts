@@ -4,30 +4,18 @@
  */
 export type MigrationRow =
   | Row<{ type: 'user'; id: Id }, { handle: string; name: string; bio: string; locked: boolean; bot: boolean; data: Data }>
-  | Row<{ type: 'channel'; id: Id; name: string; access: Access }, ChannelFields & Unchecked<'user' | 'post'>>
-  | Row<{ type: 'channel'; id: Id; deleted: true }, ChannelFields & Unchecked<'user' | 'post'>>
-  | Row<{ type: 'block'; blocker: Id; blocked: Id }, Unchecked<'user' | 'post'>>
+  | Row<{ type: 'channel'; id: Id; name: string; access: Access }, ChannelFields>
+  | Row<{ type: 'channel'; id: Id; deleted: true }, ChannelFields>
+  | Row<{ type: 'block'; blocker: Id; blocked: Id }>
   | Row<{ type: 'follow'; follower: Id; followee: Id }>
-  | Row<{ type: 'membership'; user: Id; channel: Id }, { role: 'MEMBER' | 'MANAGER' | 'BANNED' } & Unchecked<'post'>>
+  | Row<{ type: 'membership'; user: Id; channel: Id }, { role: 'MEMBER' | 'MANAGER' | 'BANNED' }>
   | Row<{ type: 'post'; id: Id; author: Id; createdAt: Time }, PostFields>
-  | Row<{ type: 'post'; id: Id; deleted: true }, PostFields & Unchecked<'author' | 'createdAt'>>
+  | Row<{ type: 'post'; id: Id; deleted: true }, PostFields>
   | Row<{ type: 'repost'; user: Id; post: Id }>
   | Row<{ type: 'like'; user: Id; post: Id }>
-  | Row<{ type: 'record'; user: Id; collection: string; key: string }, { data: Data } & Unchecked<'post'>>;
+  | Row<{ type: 'record'; user: Id; collection: string; key: string }, { data: Data }>;
 
 export type RowOfType<Type> = MigrationRow & { readonly type: Type };
-
-/** A program that sends only the basic types of rows need not handle the others. */
-export type RejectedRow<Type> = RowOfType<Type | (Type extends BasicType ? BasicType : MigrationRow['type'])>;
-
-type BasicType = 'user' | 'post' | 'follow' | 'like';
-
-/**
- * In 0.4.0, every post had an author and a date, and a row that was no user, post or follow was a like. `any` is the only type that lets
- * programs keep reading those fields while newer rows omit them. The server validates them.
- */
-// oxlint-disable-next-line typescript/no-explicit-any
-type Unchecked<Name extends string> = Record<Name, any>;
 
 /** An id of your product. */
 type Id = string | number | bigint;

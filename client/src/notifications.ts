@@ -1,25 +1,10 @@
 type Data = Record<string, unknown>;
 
-/** The kinds that only a call with `includeChannels` returns. */
-export type ChannelNotificationKind =
-  | 'CHANNEL_INVITATION'
-  | 'CHANNEL_INVITATION_ACCEPTED'
-  | 'CHANNEL_INVITATION_DECLINED'
-  | 'CHANNEL_REQUEST'
-  | 'CHANNEL_REQUEST_APPROVED'
-  | 'CHANNEL_REQUEST_DECLINED'
-  | 'CHANNEL_POST_REMOVED';
-
-/** The kinds that only a call with `includeModeration` returns. */
-export type ModerationNotificationKind = 'POST_RESTORED' | 'OWNERSHIP_TRANSFERRED' | 'JOINED_BY_LINK';
-
-/**
- * An item of the notification feed. By default, the optional kinds are a pattern, so a `Record` by kind may list or omit them. For an exhaustive
- * `switch`, use `FeedNotification<never>`, or `FeedNotification<ChannelNotificationKind>` with `includeChannels`.
- */
-export interface FeedNotification<OptionalKind extends string = `CHANNEL_${string}`> {
+/** An item of the notification feed. */
+export interface FeedNotification {
   /** Identifies the item, and is a cursor for `after`. */
   readonly id: string;
+  /** Any release may add kinds, so ignore those that you do not know. */
   readonly kind:
     | 'FOLLOW'
     | 'FOLLOW_REQUEST'
@@ -34,7 +19,18 @@ export interface FeedNotification<OptionalKind extends string = `CHANNEL_${strin
     | 'POST'
     | 'RECORD'
     | 'MESSAGE'
-    | OptionalKind;
+    | 'THREAD'
+    | 'CHANNEL_INVITATION'
+    | 'CHANNEL_INVITATION_ACCEPTED'
+    | 'CHANNEL_INVITATION_DECLINED'
+    | 'CHANNEL_REQUEST'
+    | 'CHANNEL_REQUEST_APPROVED'
+    | 'CHANNEL_REQUEST_DECLINED'
+    | 'CHANNEL_POST_REMOVED'
+    | 'POST_RESTORED'
+    | 'OWNERSHIP_TRANSFERRED'
+    | 'JOINED_BY_LINK'
+    | (string & {});
   /** When it happened, in ISO 8601 format. */
   readonly time: string;
   /** Pass it as `atLeast` to a query that must reflect the notification. */

@@ -18,14 +18,10 @@ export async function* readEvents(context: ClientContext, options: EventsOptions
   yield* readFeed<FeedEvent>(context, url, 'events', options);
 }
 
-export function readNotifications(
-  context: ClientContext,
-  options: NotificationsOptions & { readonly includeModeration?: boolean; readonly groupThreads?: boolean } = {},
-): AsyncGenerator<FeedNotification, void> {
+export function readNotifications(context: ClientContext, options: NotificationsOptions = {}): AsyncGenerator<FeedNotification, void> {
   const url = new URL('events/notifications', context.url);
-  if (options.includeChannels) url.searchParams.set('includeChannels', 'true');
-  if (options.includeModeration) url.searchParams.set('includeModeration', 'true');
-  if (options.groupThreads) url.searchParams.set('groupThreads', 'true');
+  for (const name of ['includeChannels', 'includeModeration', 'groupThreads'] as const)
+    if (typeof options[name] === 'boolean') url.searchParams.set(name, String(options[name]));
   return readFeed(context, url, 'notifications', options);
 }
 

@@ -1,8 +1,8 @@
 import type { StarlingError } from './error.ts';
 import type { FeedEvent, FeedEventType } from './events.ts';
 import type { MigrateOptions, MigrationTotals } from './migrate.ts';
-import type { MigrationRow, RejectedRow, RowOfType } from './migration-rows.ts';
-import type { ChannelNotificationKind, FeedNotification, ModerationNotificationKind } from './notifications.ts';
+import type { MigrationRow, RowOfType } from './migration-rows.ts';
+import type { FeedNotification } from './notifications.ts';
 
 /** Returns a user's token, or null if nobody is logged in. It is called on first use, and again when Starling rejects the token. */
 export type TokenProvider = () => string | null | Promise<string | null>;
@@ -107,8 +107,12 @@ export interface EventsOptions<Type> extends FeedOptions {
 }
 
 export interface NotificationsOptions extends FeedOptions {
-  /** Also reads the kinds that begin with `CHANNEL_`. */
+  /** False leaves out the kinds that begin with `CHANNEL_`. */
   readonly includeChannels?: boolean | undefined;
+  /** False leaves out the kinds `POST_RESTORED`, `OWNERSHIP_TRANSFERRED` and `JOINED_BY_LINK`. */
+  readonly includeModeration?: boolean | undefined;
+  /** Also reads the kind `THREAD`, which takes the place of `REPLY` and `CONVERSATION` in channels. */
+  readonly groupThreads?: boolean | undefined;
 }
 
 export interface FeedOptions {
@@ -161,33 +165,13 @@ export interface ServerClient extends Client {
   /** Returns a client that acts as a user from `ensureUser`. It shares this client's position, and is closed with it. */
   asUser(externalId: string | number): Client;
   /** Reads the event feed in order. Queries reflect the events that have been read. */
-  events<Type extends FeedEvent['type'] = FeedEvent['type']>(
-    options?: EventsOptions<Type>,
-  ): AsyncIterableIterator<Extract<FeedEvent, { readonly type: Type }>>;
-  /** The same, for the types that `FeedEvent` lacks by default. */
-  events<Type extends FeedEventType = FeedEvent['type']>(
-    options?: EventsOptions<Type>,
-  ): AsyncIterableIterator<Extract<FeedEvent<FeedEventType>, { readonly type: Type }>>;
-  /** With `groupThreads`, also reads the kind `THREAD`, which takes the place of `REPLY` and `CONVERSATION` in channels. */
-  notifications<OtherKind extends string = never>(
-    options: NotificationsOptions & { readonly groupThreads: boolean; readonly includeModeration?: boolean },
-  ): AsyncIterableIterator<FeedNotification<ChannelNotificationKind | ModerationNotificationKind | 'THREAD' | OtherKind>>;
-  /** With `includeModeration`, also reads the kinds `POST_RESTORED`, `OWNERSHIP_TRANSFERRED` and `JOINED_BY_LINK`. */
-  notifications<OtherKind extends string = never>(
-    options: NotificationsOptions & { readonly includeModeration: boolean },
-  ): AsyncIterableIterator<FeedNotification<ChannelNotificationKind | ModerationNotificationKind | OtherKind>>;
+  events<Type extends FeedEventType = FeedEventType>(options?: EventsOptions<Type>): AsyncIterableIterator<FeedEvent<Type>>;
   /** Reads every user's notifications in order, with blocks, mutes and filters applied. */
-  notifications<OtherKind extends string = never>(
-    options?: FeedOptions & { readonly includeChannels?: false | undefined },
-  ): AsyncIterableIterator<FeedNotification<OtherKind>>;
-  // `OtherKind` lets a test double return plain `FeedNotification` items.
-  notifications<OtherKind extends string = never>(
-    options?: NotificationsOptions,
-  ): AsyncIterableIterator<FeedNotification<ChannelNotificationKind | OtherKind>>;
+  notifications(options?: NotificationsOptions): AsyncIterableIterator<FeedNotification>;
   /** Imports your existing data. Pass the users first, and the posts oldest first. It is safe to repeat, also after an error. */
   migrate<Type extends MigrationRow['type'] = MigrationRow['type']>(
     rows: Iterable<RowOfType<Type>> | AsyncIterable<RowOfType<Type>>,
-    options?: NoInfer<MigrateOptions<RejectedRow<Type>>>,
+    options?: NoInfer<MigrateOptions<RowOfType<Type>>>,
   ): Promise<MigrationTotals>;
 }
 

@@ -27,9 +27,6 @@ export function describeFields(fields: PublicFields): { name: string; type: stri
   }));
 }
 
-/** These came after 0.5.0. In the default union, they would keep an exhaustive `switch` from compiling. */
-const laterTypes = ['post.narrowed', 'post.purged', 'post.restored', 'thread.locked', 'thread.unlocked'];
-
 /** The client's types of the event feed. */
 export function eventTypesModule(): string {
   const members = (fields: PublicFields): string =>
@@ -42,24 +39,22 @@ export function eventTypesModule(): string {
   });
   return `// Generated from each feature's public-events.ts by \`npm run generate\`. Do not edit.
 
-/** Every type of event that this version knows. Later versions add more. */
-export type FeedEventType = keyof EventData;
-
-type DefaultType = Exclude<FeedEventType, '${laterTypes.join("' | '")}'>;
-
 /**
- * An event of the feed. Check \`type\` to narrow \`data\`, and ignore unknown types. Without a type argument, the union never grows, so it
- * lacks the newest types. \`FeedEvent<FeedEventType>\` has them all.
+ * The type of an event. Any release may add types. The pattern that begins with \`%\` stands for those, so that a \`switch\` needs a default
+ * case. Plain \`string\` would keep \`type\` from narrowing \`data\`.
  */
-export type FeedEvent<Type extends FeedEventType = DefaultType> = {
+export type FeedEventType = keyof EventData | \`%\${string}\`;
+
+/** An event of the feed. Check \`type\` to narrow \`data\`, and ignore the types that you do not know. */
+export type FeedEvent<Type extends FeedEventType = FeedEventType> = {
   [Each in Type]: {
     readonly type: Each;
-    readonly data: EventData[Each];
+    readonly data: Each extends keyof EventData ? EventData[Each] : Readonly<Record<string, unknown>>;
 ${members(envelopeFields)}  };
 }[Type];
 
 /** The response of \`GET /events\`, and the body of a webhook. */
-export interface FeedPage<Type extends FeedEventType = DefaultType> {
+export interface FeedPage<Type extends FeedEventType = FeedEventType> {
   readonly events: readonly FeedEvent<Type>[];
   /** The \`after\` of the next request. It advances even if no event matched. */
   readonly next: string;

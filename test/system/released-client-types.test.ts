@@ -8,19 +8,20 @@ import { tempDir } from '../support/temp-dir.ts';
 
 const root = join(import.meta.dirname, '../..');
 const current = join(root, 'client/src/index.ts');
-const withClient = Object.entries(releases).slice(Object.keys(releases).indexOf('0.4.0'));
+const [release, commit] = Object.entries(releases).at(-1)!;
 
-/** Where a later release contradicts an earlier one, so that one of them has to give way. */
-const contradictions: Readonly<Record<string, readonly string[]>> = {
-  // 0.5.0 added types of rows, kinds of notifications, and the method `watchPosts`.
-  '0.4.0': ['write MigrateOptions', 'read MigrationRow', 'read FeedNotification', 'write Client', 'write ServerClient'],
-  // No union has exactly the kinds of both releases, so only the items of a call can be exhausted.
-  '0.5.0': ['read FeedNotification'],
-  // This union is documented to have every type, and there is now `post.narrowed`.
-  '0.6.0': ['read FeedEventType'],
-};
+/** The changelog has an upgrade step for each. */
+const removedTypes = ['ChannelNotificationKind', 'ModerationNotificationKind'];
+const deliberateChanges = [
+  'read FeedEvent',
+  'read FeedEventType',
+  'read FeedPage',
+  'name the fields of MigrationRow',
+  'read FeedNotification',
+  'write ServerClient',
+];
 
-describe.for(withClient)('strict TypeScript for the client of %s', ([release, commit]) => {
+describe(`strict TypeScript for the client of ${release}`, () => {
   const hasHistory = spawnSync('git', ['cat-file', '-e', `${commit}^{tree}`], { cwd: root }).status === 0;
 
   async function checkOut(): Promise<{ folder: string; released: string }> {
@@ -50,8 +51,17 @@ describe.for(withClient)('strict TypeScript for the client of %s', ([release, co
     expect(await compile(folder, 'checks.ts', released)).toBe('');
     const output = await compile(folder, 'checks.ts', current);
     const failed = (output.match(/^\S.*/gm) ?? []).map((error) => checks[Number(/^checks\.ts\((\d+)/.exec(error)?.[1]) - 1]?.[0] ?? error);
-    expect(failed, output).toEqual(contradictions[release] ?? []);
+    expect(failed, output).toEqual(deliberateChanges);
   });
+});
+
+test('a switch over the types of events or the kinds of notifications needs a default case', async () => {
+  const folder = await tempDir('client');
+  const program = `import type { FeedEventType, FeedNotification } from 'starling-client';
+    export const laterKind: FeedNotification['kind'] = 'A_LATER_KIND';
+    export const laterType: Exclude<FeedEventType, \`\${string}.\${string}\`> = '%later';`;
+  await writeFile(join(folder, 'program.ts'), program);
+  expect(await compile(folder, 'program.ts', current)).toBe('');
 });
 
 const typeArguments: Readonly<Record<string, string>> = {
@@ -64,14 +74,16 @@ const typeArguments: Readonly<Record<string, string>> = {
 /** Returns the name and the code of each check. */
 function listChecks(index: string): (readonly [string, string])[] {
   const names = [...index.matchAll(/^export (?:type )?\{([^}]+)\}/gm)].flatMap(([, list]) => list!.match(/\w+/g)!);
-  const ofTypes = names.flatMap((name) => {
-    const [before, after] = ['Old', 'New'].map((side) => `${side}.${name}${typeArguments[name] ?? ''}`);
-    return [
-      [`read ${name}`, `Fits<${after}, ${before}>`],
-      [`write ${name}`, `Fits<${before}, ${after}>`],
-      [`name the fields of ${name}`, `Fits<Paths<${before}>, Paths<${after}>>`],
-    ] as const;
-  });
+  const ofTypes = names
+    .filter((name) => !removedTypes.includes(name))
+    .flatMap((name) => {
+      const [before, after] = ['Old', 'New'].map((side) => `${side}.${name}${typeArguments[name] ?? ''}`);
+      return [
+        [`read ${name}`, `Fits<${after}, ${before}>`],
+        [`write ${name}`, `Fits<${before}, ${after}>`],
+        [`name the fields of ${name}`, `Fits<Paths<${before}>, Paths<${after}>>`],
+      ] as const;
+    });
   return [['use the functions and classes', 'Fits<typeof New, typeof Old>'], ...ofTypes];
 }
 
