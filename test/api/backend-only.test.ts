@@ -31,16 +31,7 @@ test('anonymous clients can run only the queries that logging in needs', { tags:
   const allowed: string[] = [];
   for (const operation of operationsOf('Query'))
     if (!codesIn(await gqlResponse(url, documentFor(operation, post.id))).includes('UNAUTHENTICATED')) allowed.push(operation.field.name);
-  expect(allowed.sort()).toEqual([
-    'about',
-    'accountLink',
-    'identityProvider',
-    'registrationOpen',
-    'sendsMail',
-    'setupLink',
-    'viewer',
-    'viewerRole',
-  ]);
+  expect(allowed.sort()).toEqual(['about', 'accountLink', 'identityProvider', 'sendsMail', 'setupLink', 'viewer', 'viewerRole']);
 });
 
 test('anonymous clients cannot subscribe to anything', async () => {
@@ -84,7 +75,7 @@ test('REST reads need credentials', async () => {
 test('nobody can sign up, or learn which handles exist by trying', async () => {
   for (const handle of ['newcomer', 'other'])
     expect(await userClient(url, handle).act('register', `handle: "${handle}", password: "correct horse"`)).toBe('registration-closed');
-  expect(await gql(url, '{ registrationOpen about { joining } }')).toEqual({ registrationOpen: false, about: { joining: 'CLOSED' } });
+  expect(await gql(url, '{ about { joining } }')).toEqual({ about: { joining: 'CLOSED' } });
 });
 
 test('the URLs of posts and users lead to a login page, whether or not they exist', async () => {

@@ -109,7 +109,7 @@ describe('the site description', () => {
 async function setRegistrationMode(mode: string): Promise<void> {
   expect(await outcome(`setJoining(way: ${mode})`, ada)).toBe('ok');
   onTestFinished(async () => void (await run('registration', { open: true })));
-  expect(await gql(otherUrl, '{ registrationOpen about { joining } }')).toEqual({ registrationOpen: false, about: { joining: mode } });
+  expect(await gql(otherUrl, '{ about { joining } }')).toEqual({ about: { joining: mode } });
 }
 const invite = async (uses: number) => ({ invitation: ((await run('create-invitation', { uses })) as { url: string }).url });
 const pendingApplications = async () => (await gql(url, '{ applications { id handle reason refusedAt } }', {}, ada)).applications;

@@ -179,7 +179,7 @@ describe('a block', () => {
     await ada.post('to @cat13 #mine13', { inReplyTo: start });
     const lists = `query ($post: ID!) {
       hashtagTimeline(tag: "mine13") { edges { node { text } } } publicTimeline(first: 3) { edges { node { text } } }
-      search(text: "#mine13", type: POSTS) { edges { node { ... on Post { text } } } } post(id: $post) { thread { text } } }`;
+      search(text: "#mine13", type: POSTS) { edges { node { ... on Post { text } } } } post(id: $post) { linesBelow { post { text } } } }`;
     const before = await ada.read(lists, { post: start });
     expect(before['hashtagTimeline'].edges).toHaveLength(3);
     await ada.act('block', { handle: 'ben13' });
@@ -253,32 +253,33 @@ test(
   },
 );
 
-test('a thread lists ancestors and descendants, and stops at a deleted post', async () => {
+test('a thread lists ancestors and descendants, with a placeholder for a deleted post', async () => {
   const [ada, ben] = await createUsers('ada7', 'ben7');
   const root = await ada.post('root');
   const one = await ben.post('one', { inReplyTo: root });
   const two = await ada.post('two', { inReplyTo: root });
   const below = await ada.post('below one', { inReplyTo: one });
   const deep = await ben.post('below below', { inReplyTo: below });
+  const lines = (...texts: (string | null)[]) => texts.map((text) => ({ post: text && { text } }));
   const query = `query ($root: ID!, $deep: ID!) {
-    post(id: $root) { replyCount isReply thread { text } replies { edges { node { text } } } }
-    deep: post(id: $deep) { isReply inReplyTo { text } ancestors { text } } }`;
+    post(id: $root) { replyCount isReply linesBelow { post { text } } replies { edges { node { text } } } }
+    deep: post(id: $deep) { isReply inReplyTo { text } linesAbove { post { text } } } }`;
   expect(await ada.read(query, { root, deep })).toEqual({
     post: {
       replyCount: 2,
       isReply: false,
-      thread: [{ text: 'one' }, { text: 'below one' }, { text: 'below below' }, { text: 'two' }],
+      linesBelow: lines('one', 'below one', 'below below', 'two'),
       replies: { edges: [{ node: { text: 'two' } }, { node: { text: 'one' } }] },
     },
-    deep: { isReply: true, inReplyTo: { text: 'below one' }, ancestors: [{ text: 'root' }, { text: 'one' }, { text: 'below one' }] },
+    deep: { isReply: true, inReplyTo: { text: 'below one' }, linesAbove: lines('root', 'one', 'below one') },
   });
   await ada.act('deletePost', { id: below });
   expect(await ada.read(query, { root, deep })).toMatchObject({
-    post: { replyCount: 2, thread: [{ text: 'one' }, { text: 'two' }] },
-    deep: { isReply: true, inReplyTo: null, ancestors: [] },
+    post: { replyCount: 2, linesBelow: lines('one', null, 'below below', 'two') },
+    deep: { isReply: true, inReplyTo: null, linesAbove: lines('root', 'one', null) },
   });
   await ben.act('block', { handle: 'ada7' });
-  expect((await ada.read(query, { root, deep }))['post'].thread).toEqual([{ text: 'two' }]);
+  expect((await ada.read(query, { root, deep }))['post'].linesBelow).toEqual(lines(null, null, null, 'two'));
   void two;
 });
 
@@ -361,9 +362,11 @@ test('an anonymous viewer can read public posts, but cannot write or read privat
   const [ada] = await createUsers('ada10');
   const id = await ada.post('by ada');
   expect(
-    await system.gql(`{ post(id: "${id}") { viewerLikes viewerReposted viewerBookmarked likedBy { edges { cursor } } thread { id } } }`),
+    await system.gql(
+      `{ post(id: "${id}") { viewerLikes viewerReposted viewerBookmarked likedBy { edges { cursor } } linesBelow { id } } }`,
+    ),
   ).toEqual({
-    post: { viewerLikes: false, viewerReposted: false, viewerBookmarked: false, likedBy: { edges: [] }, thread: [] },
+    post: { viewerLikes: false, viewerReposted: false, viewerBookmarked: false, likedBy: { edges: [] }, linesBelow: [] },
   });
   for (const query of [
     '{ notifications { edges { cursor } } }',

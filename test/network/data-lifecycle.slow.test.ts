@@ -171,7 +171,7 @@ async function inspect(system: WholeSystem, token: string | undefined) {
       pinnedPosts { text topics } posts { edges { node { text } } } } } }
     scheduledPosts { text scheduledAt failure { code } }
     announcements { text viewerDismissed }
-    homeTimeline { edges { node { text visibility } } } notifications(includeChannels: true) { edges { node { kind } } } }`;
+    homeTimeline { edges { node { text visibility } } } notifications { edges { node { kind } } } }`;
   return { faults: faults.flatMap(({ examples }) => examples), seen: await gql(system.urls[1], query, {}, token) };
 }
 

@@ -85,9 +85,8 @@ afterAll(async () => {
 });
 
 test('registration still needs an invitation, even while the cached row is missing', async () => {
-  expect(await gql(system.urls[0], '{ about { joining } registrationOpen }')).toEqual({
+  expect(await gql(system.urls[0], '{ about { joining } }')).toEqual({
     about: { joining: 'INVITED' },
-    registrationOpen: false,
   });
   await sql('delete from starling.log_in_attempts');
   await expect(register(system.urls[0], 'stranger')).rejects.toThrow(/invitation|registration-closed/);

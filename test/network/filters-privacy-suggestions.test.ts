@@ -233,7 +233,7 @@ describe('rate limits', () => {
 });
 
 const suggestedTo = async ({ read }: TestUser): Promise<string[]> =>
-  (await read('suggestions(first: 100) { reason user { handle } }')).map(
+  (await read('suggestions(first: 100) { reason: source user { handle } }')).map(
     ({ reason, user }: { reason: string; user: TestUser }) => `${reason} ${user.handle}`,
   );
 
@@ -244,7 +244,7 @@ test(
     const [seeker, one, two] = await createUsers('seeker', 'friend1', 'friend2', 'by_one', 'by_both', 'greeter');
     const unwanted = await createUsers('no_blocker', 'no_shy', 'no_ignored', 'no_muted', 'no_blocked', 'no_reported', 'no_asked');
     expect((await suggestedTo(seeker)).slice(0, 2)).toEqual(['CHOSEN greeter', expect.stringMatching(/^POPULAR/)]);
-    expect((await gql(system.urls[0], '{ suggestions { reason } }')).suggestions).toHaveLength(10);
+    expect((await gql(system.urls[0], '{ suggestions { source } }')).suggestions).toHaveLength(10);
     for (const { handle } of [one, two]) await seeker.mutate('follow', `handle: "${handle}"`);
     for (const handle of ['by_one', 'by_both', 'seeker', 'friend2', ...unwanted.map((each) => each.handle)])
       await one.mutate('follow', `handle: "${handle}"`);

@@ -144,18 +144,18 @@ test('a thread 5,000 replies deep can be read from both ends', async () => {
   await caughtUp();
   const startedAt = performance.now();
   const { top, bottom } = await system.gql(
-    `query ($top: ID!, $bottom: ID!) {
-      top: post(id: $top) { replyCount thread(first: 4096) { id } rest: thread(first: 4096, skip: 4096) { id } }
-      bottom: post(id: $bottom) { inReplyTo { id } ancestors { id } } }`,
-    { top: posts[0], bottom: posts.at(-1) },
+    `query ($top: ID!, $bottom: ID!, $after: ID) {
+      top: post(id: $top) { replyCount linesBelow(first: 500) { id } rest: linesBelow(first: 500, after: $after) { id } }
+      bottom: post(id: $bottom) { inReplyTo { id } linesAbove { id } } }`,
+    { top: posts[0], after: posts[4_600], bottom: posts.at(-1) },
     token,
   );
   expectTiming(performance.now() - startedAt).toBeLessThan(5_000);
   expect(top.replyCount).toBe(1);
-  expect(top.thread.map((post: Data) => post.id)).toEqual(posts.slice(1, 4_097));
-  expect(top.rest.map((post: Data) => post.id)).toEqual(posts.slice(4_097));
+  expect(top.linesBelow.map((post: Data) => post.id)).toEqual(posts.slice(1, 501));
+  expect(top.rest.map((post: Data) => post.id)).toEqual(posts.slice(4_601));
   expect(bottom.inReplyTo.id).toBe(posts.at(-2));
-  expect(bottom.ancestors.map((post: Data) => post.id)).toEqual(posts.slice(-4_097, -1));
+  expect(bottom.linesAbove.map((post: Data) => post.id)).toEqual(posts.slice(-501, -1));
   // Replying at the end and deleting in the middle also work.
   expect(await act(token, 'createPost', 'CreatePostInput', { text: 'last', inReplyTo: posts.at(-1) })).toEqual({ userErrors: [] });
   expect(await act(token, 'deletePost', 'DeletePostInput', { id: posts[2_500] })).toEqual({ userErrors: [] });

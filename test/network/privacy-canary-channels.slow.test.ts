@@ -7,6 +7,7 @@ import { quiet } from '../support/archives.ts';
 import { sendDigests } from '../support/digests.ts';
 import { upload } from '../support/images.ts';
 import { startPushService, type Device, type PushService } from '../support/push-service.ts';
+import { serverKey } from '../support/server-api.ts';
 import { startSmtpServer, type SmtpServer } from '../support/smtp-server.ts';
 import { signUp, userClient, type CreatedPost, type UserClient } from '../support/user-client.ts';
 import { eventually } from '../support/wait-for.ts';
@@ -65,7 +66,7 @@ beforeAll(async () => {
   forgetRoutes();
   [smtp, pushService] = await Promise.all([startSmtpServer(), startPushService()]);
   const logger = pino({ level: 'debug' }, { write: (line) => void logLines.push(line) });
-  system = await startWholeSystem({ ...smtp.settings, pushServices: pushService.url, rates: 'off', logger });
+  system = await startWholeSystem({ ...smtp.settings, pushServices: pushService.url, serverKeys: serverKey, rates: 'off', logger });
   const [url] = system.urls;
   [ada, fellow, ...readers] = await signUp(url, 'ada', 'fellow', 'member', 'outsider', 'expelled', 'staff');
   readers.push(userClient(url, 'nobody'));
@@ -121,12 +122,12 @@ async function setUpFeeds(user: UserClient): Promise<void> {
   const [list] = (await getJson('/api/v1/lists', user)) as { id: string }[];
   owned.set(user.handle, { list: made.list.id, listNumber: list!.id, tracker: launched.tracker.id });
   await smtp.addConfirmedAddress(system.urls[0], user.token!, `${user.handle}@example.org`);
-  await act(user, 'setEmailDigests', 'enabled: true, includeChannels: true');
+  await act(user, 'setEmailDigests', 'enabled: true');
 }
 
 async function subscribeDevice(user: UserClient): Promise<void> {
   const device = pushService.newDevice((await user.ask('{ webPushKey }')).webPushKey);
-  const input = { ...device.subscription, mentions: true, answers: true, channels: true, threads: true };
+  const input = { ...device.subscription, mentions: true, answers: true, threads: true };
   await user.ask('mutation ($input: WebPushInput!) { subscribeWebPush(input: $input) { __typename } }', { input });
   devices.set(user.handle, device);
 }
@@ -173,12 +174,10 @@ function valuesFor({ handle }: UserClient): Values {
     ...each('tracker.id trackerId :tracker_id', [tracker]),
     ...each('* :part message.id conversation.id', ['none']),
     others: ['moth', ids.at(-1)!, numbers.at(-1)!],
-    includeChannels: [true],
+    'publicTimeline.includeChannels': [true],
     onlyMedia: [true],
     topic: ['moth'],
-    includeModeration: [true],
     groupThreads: [true],
-    includeReplies: [true],
     'rolesOf.users': ['fellow'],
     'node.id': [...ids.slice(1, 4), ...channelIds],
     // Each combination costs about 70 requests, and `moderation` refuses everyone but staff before it reads them.
@@ -318,13 +317,20 @@ test.for(Object.keys(allowedCanaries))('queries, routes, exports and log lines l
   expect(secretsIn(logLines.join())).toEqual([]);
 });
 
+test('no query shows the server key a post in a private channel', async () => {
+  const responses = await walk(system.urls[0], serverKey, fieldsOf('Query', valuesFor(readerOf('nobody'))));
+  const found = new Set([...responses.values()].join().match(/canary[a-z]+/g));
+  // It manages every channel.
+  expect([...found].toSorted()).toEqual(['canaryreason', 'canarytitle']);
+});
+
 test('search, hashtag timelines, profiles, unread marks and followed threads show a member the secrets that the crawl looks for', async () => {
   const requests = requestsOf(readerOf('member'));
   for (const field of [
-    /^search\(.*includeChannels/,
+    /^search\((?!.*channel:)/,
     /^search\(.*channel:/,
-    /^hashtagTimeline\(.*includeChannels/,
-    /^user\(.*posts\(.*includeChannels/,
+    /^hashtagTimeline\(/,
+    /^user\(.*posts\(/,
     /viewerActivity/,
     /^notifications\(.*groupThreads/,
   ]) {

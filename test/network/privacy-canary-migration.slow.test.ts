@@ -65,7 +65,7 @@ function values(): Values {
     ...each('channel.id channelTimeline.id search.channel channels/:id', [channelId]),
     ...each('text tag :tag :name :hashtag topic', ['moth']),
     ...each('* :part message.id conversation.id case.handle case.postId', ['none']),
-    ...each('includeChannels includeReplies', [true]),
+    'publicTimeline.includeChannels': [true],
     others: ['moth'],
     ...feedValues(['user: "bo"', `channel: "${channelId}"`]),
     url: posts.map(({ url }) => url),
@@ -117,8 +117,8 @@ test('queries, routes, exports and media leak nothing afterwards', async () => {
 test('a member still finds the posts of the channel, and a replay gives the same tables', async () => {
   const found = await migration.as(
     'bo',
-    `{ search(text: "moth", type: POSTS, includeChannels: true) { edges { node { ... on Post { text } } } }
-      hashtagTimeline(tag: "moth", includeChannels: true) { edges { node { text } } } }`,
+    `{ search(text: "moth", type: POSTS) { edges { node { ... on Post { text } } } }
+      hashtagTimeline(tag: "moth") { edges { node { text } } } }`,
   );
   for (const list of Object.values(found)) expect(secretsIn(JSON.stringify(list))).toEqual(['canaryclub', 'canaryold']);
   const { projections } = (await system.runOperation({ job: 'replay', arguments: {} }, quiet)) as { projections: { outcome: string }[] };

@@ -81,10 +81,9 @@ beforeAll(async () => {
     'media/:id': [media[0]!.id],
     ':variant': ['small'],
     ...feedValues([`channel: "${channel}"`]),
-    includeChannels: [true],
+    'publicTimeline.includeChannels': [true],
     onlyMedia: [true],
     topic: ['moth'],
-    includeModeration: [true],
     url: gone.map((post) => post.url),
     since: [since],
   };

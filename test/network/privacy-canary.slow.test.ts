@@ -109,7 +109,7 @@ function valuesFor({ handle }: UserClient): Values {
     ...each('handle with :handle :user_id :follower_id', ['ada']),
     ...each('text tag topic :tag :name :hashtag', ['moth']),
     onlyMedia: [true],
-    'posts.includeChannels': [true],
+    'posts.includeChannels': [false],
     ...each('list.id listTimeline.id', [list]),
     ...each('lists/:id list/:id', [listNumber]),
     ...each('tracker.id trackerId :tracker_id', [tracker]),

@@ -2,6 +2,7 @@ import { createPrivateKey, hash, type JsonWebKey } from 'node:crypto';
 import { createAuthenticator } from '../support/authenticator.ts';
 import { gql, type GraphqlResponse } from '../support/graphql-client.ts';
 import type { TestProvider } from '../support/identity-provider.ts';
+import { rewriteQuery } from './changes.mjs';
 
 /** `place`: the log keeps its id, which a restore changes. `day`: an email link is still valid by PostgreSQL's clock, which tests cannot set. */
 export type Need = 'database' | 'session' | 'place' | 'provider' | 'day';
@@ -56,8 +57,8 @@ export async function repeatStep({ as, query, request, flow, variables }: Step, 
   const [who, externalId] = as?.split(' ') ?? [];
   const token = who && (target.tokens[who] ?? who);
   if (flow) return { answer: await flows[flow](target, variables as never, token) };
-  if (request) return { answer: await send(target.url, request, variables, token, externalId) };
-  const { body } = await send(target.url, 'POST /graphql', { query: target.queries[query!], variables }, token, externalId);
+  if (request) return { answer: await send(target.url, rewriteQuery(request), variables, token, externalId) };
+  const { body } = await send(target.url, 'POST /graphql', { query: rewriteQuery(target.queries[query!]!), variables }, token, externalId);
   const { data, errors } = body as Partial<GraphqlResponse<unknown>>;
   return errors?.[0] ? { error: errors[0].extensions?.code } : { answer: data };
 }

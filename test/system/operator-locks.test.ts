@@ -22,11 +22,11 @@ test('an operator can close and open registration, and clear login lockouts', as
     token: null,
     userErrors: [{ code: 'registration-closed', field: null }],
   });
-  expect(await gql(url, '{ registrationOpen }')).toEqual({ registrationOpen: false });
+  expect(await gql(url, '{ about { joining } }')).toEqual({ about: { joining: 'CLOSED' } });
   // Retrying an earlier sign-up still succeeds, because its response may have been lost.
   expect((await signUp(alma)).token).toMatch(/^st_/);
   expect(await run('registration', 'open')).toEqual({ exitCode: 0, output: expect.stringMatching(/^Registration is open, so anyone/) });
-  expect(await gql(url, '{ registrationOpen }')).toEqual({ registrationOpen: true });
+  expect(await gql(url, '{ about { joining } }')).toEqual({ about: { joining: 'OPEN' } });
   await register(url, 'bert');
   expect(await run('registration', 'maybe')).toMatchObject({ exitCode: 2 });
 

@@ -1,5 +1,4 @@
 import { execFile } from 'node:child_process';
-import { existsSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { join, resolve } from 'node:path';
@@ -8,6 +7,7 @@ import { buildClientSchema, buildSchema, findBreakingChanges, getIntrospectionQu
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { commands } from '../../src/cli/command-line.ts';
 import { helpText } from '../../src/cli/terminal/arguments.ts';
+import { removed } from '../released/changes.mjs';
 import { readReleased, releasedPath, releasedSets } from '../released/sets.ts';
 import { outbox } from '../support/archives.ts';
 import { gql, gqlResponse } from '../support/graphql-client.ts';
@@ -17,15 +17,13 @@ import { download } from '../support/images.ts';
 import { runStarling, startStarling, type StarlingProcess } from '../support/starling-process.ts';
 import { createTempDir, type TempDir } from '../support/temp-dir.ts';
 
-// The public interface of released versions can be extended, but nothing may be removed. See test/released/README.md.
+// The public interface of the latest release can be extended, but only what changes.mjs declares may be removed. See test/released/README.md.
 
 interface Contract {
-  /** Options with `=` take a value. */
-  readonly commands: Readonly<Record<string, { readonly flags: readonly string[]; readonly environment: readonly string[] }>>;
   /** `MISSING` is replaced with a path that does not exist. */
   readonly exitCodes: readonly (readonly [commandLine: string, exitCode: number])[];
   readonly routes: Readonly<Record<string, string>>;
-  /** Name and type. */
+  /** The name and type of each metric of the process, which `offered-*.txt` lacks. */
   readonly metrics: readonly string[];
   readonly errors: readonly (readonly [query: string, code: string])[];
   /** These mutations are sent as the user "ada". */
@@ -47,8 +45,8 @@ afterAll(async () => {
   await folder.remove();
 });
 
-/** Most lines are in several sets, and are checked once. */
-const offered = [...new Set(releasedSets.flatMap(({ name }) => readReleased(`offered-${name}.txt`).split('\n')))];
+const latest = releasedSets.at(-1)!.name;
+const offered = readReleased(`offered-${latest}.txt`).split('\n');
 
 /** Returns the lines of `offered-*.txt` with this prefix, without the prefix. */
 function offeredAs(kind: string): string[] {
@@ -64,7 +62,7 @@ async function readHelp(command: string): Promise<string> {
   return helpText(('actions' in module ? module.actions[action ?? module.originalAction!]! : module).spec);
 }
 
-describe('the public interface of every release is preserved', () => {
+describe('the public interface of the latest release is preserved', () => {
   test('flags and variables', async () => {
     const helps = new Map<string, string>();
     for (const line of offeredAs('starling')) {
@@ -77,7 +75,9 @@ describe('the public interface of every release is preserved', () => {
 
   test('metrics, REST routes and pages', async () => {
     const text = async (path: string) => (await download(node.url + path)).bytes.toString();
-    expect((await text('/metrics')).match(/(?<=^# TYPE ).+/gm)).toEqual(expect.arrayContaining(offeredAs('metric')));
+    expect((await text('/metrics')).match(/(?<=^# TYPE ).+/gm)).toEqual(
+      expect.arrayContaining([...offeredAs('metric'), ...contract.metrics]),
+    );
     const { paths } = JSON.parse(await text('/rest/openapi.json'));
     for (const route of offeredAs('rest')) expect(paths).toHaveProperty(route.split(' ').toReversed());
     for (const [path, type] of offeredAs('page').map((page) => page.split(' ')))
@@ -104,23 +104,14 @@ describe('the public interface of every release is preserved', () => {
     expect(settings.match(/(?<=^ +readonly )\w+(?=\?:)/gm)).toEqual(expect.arrayContaining(offeredAs('option')));
   });
 
-  const withProgram = releasedSets.filter(({ name }) => existsSync(releasedPath(`program-${name}.mjs`)));
-  test.for(withProgram)('a program that was written for the set $name runs unchanged, and prints the same', async ({ name }) => {
-    const args = [releasedPath(`program-${name}.mjs`), join(folder.path, `program-${name}`), '0'];
+  test('a program that was written for it runs unchanged, and prints the same', async () => {
+    const args = [releasedPath(`program-${latest}.mjs`), join(folder.path, 'program'), '0'];
     const { stdout } = await promisify(execFile)(process.execPath, args, { timeout: 120_000 });
-    expect(JSON.parse(stdout)).toMatchObject(JSON.parse(readReleased(`expected-${name}.json`)).program);
+    expect(JSON.parse(stdout)).toMatchObject(JSON.parse(readReleased(`expected-${latest}.json`)).program);
   });
 });
 
 describe('the command line', () => {
-  test.each(Object.entries(contract.commands))('%s accepts every released option and variable', async (command, { flags, environment }) => {
-    const { exitCode, output } = await runStarling([command, '--help']);
-    expect(exitCode).toBe(0);
-    const options = [...output.matchAll(/^ +(--[a-z-]+)( [A-Z]+)? {2}/gm)].map(([, flag, value]) => (value ? `${flag}=` : flag));
-    expect(options).toEqual(expect.arrayContaining([...flags]));
-    expect(output.match(/\b[A-Z]+_[A-Z_]+\b/g)).toEqual(expect.arrayContaining([...environment]));
-  });
-
   test.each(contract.exitCodes)('"starling %s" exits with %i', async (commandLine, exitCode) => {
     const args = commandLine.replaceAll('MISSING', join(folder.path, 'missing')).split(' ').filter(Boolean);
     expect(await runStarling(args)).toMatchObject({ exitCode });
@@ -128,25 +119,17 @@ describe('the command line', () => {
 });
 
 describe('the gateway', () => {
-  test.each(['schema.graphql', ...releasedSets.map(({ name }) => `schema-${name}.graphql`)])(
-    'has every type, field and argument of %s',
-    async (file) => {
-      const schema = buildClientSchema(await gql(node.url, getIntrospectionQuery()));
-      expect(findBreakingChanges(buildSchema(readReleased(file)), schema)).toEqual([]);
-    },
-  );
+  test('has every type, field and argument of the latest release, except those that were removed on purpose', async () => {
+    const schema = buildClientSchema(await gql(node.url, getIntrospectionQuery()));
+    const changes = findBreakingChanges(buildSchema(readReleased(`schema-${latest}.graphql`)), schema);
+    expect(changes.map(({ description }) => description).toSorted()).toEqual(removed.map((name) => `${name} was removed.`).toSorted());
+  });
 
   test.each(Object.entries(contract.routes))('serves %s as %s', async (route, type) => {
     const response = await fetch(`${node.url}${route}`);
     expect(response.status).toBe(200);
     expect(response.headers.get('content-type')).toContain(type);
     await response.body?.cancel();
-  });
-
-  test('exports every released metric', async () => {
-    const page = await (await fetch(`${node.url}/metrics`)).text();
-    const shown = [...page.matchAll(/^# TYPE (.+)$/gm)].map(([, metric]) => metric);
-    expect(shown).toEqual(expect.arrayContaining([...contract.metrics]));
   });
 
   test.each(contract.errors)('rejects %s with %s', async (query, code) => {

@@ -4,6 +4,7 @@ import { readdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, onTestFinished, test } from 'vitest';
+import { withoutAcceptedDifferences } from '../released/accepted.ts';
 import { eraseUpgraded } from '../released/erase.ts';
 import { readReleased, releasedPath, releasedSets, type ReleasedSet } from '../released/sets.ts';
 import { repeatStep, type Need, type Recording, type Step } from '../released/steps.ts';
@@ -33,7 +34,8 @@ test.for(archives)('%s gives the responses of its release', async ([file, set, a
   const isPossible = ({ needs = [] }: { needs?: readonly Need[] }) => needs.every((need) => available.includes(need));
   const normalize = createNormalizer(recording, available);
   const expected = ({ answer, error }: Step) => normalize(error ? { error } : { answer });
-  const actual = async (step: Step) => normalize(await repeatStep(step, { ...recording, url, provider, tokens }));
+  const actual = async (step: Step) =>
+    normalize(withoutAcceptedDifferences(set.name, step, await repeatStep(step, { ...recording, url, provider, tokens })));
 
   async function expectReads(): Promise<void> {
     const reads = recording.steps.filter((step) => isPossible(step) && !step.once && !step.afterwards);

@@ -9,7 +9,6 @@ export const anonymousFields: ReadonlySet<string> = new Set([
   'Query.about',
   'Query.accountLink',
   'Query.identityProvider',
-  'Query.registrationOpen',
   'Query.sendsMail',
   'Query.setupLink',
   'Query.standing',

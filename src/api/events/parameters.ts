@@ -34,9 +34,9 @@ export function parseParameters(
   const { after, types, user, limit, wait, includeChannels, includeModeration, groupThreads } = query as Readonly<Record<string, string>>;
   return {
     after,
-    includeChannels: parseFlag('includeChannels', includeChannels),
-    includeModeration: parseFlag('includeModeration', includeModeration),
-    groupThreads: parseFlag('groupThreads', groupThreads),
+    includeChannels: parseFlag('includeChannels', includeChannels ?? 'true'),
+    includeModeration: parseFlag('includeModeration', includeModeration ?? 'true'),
+    groupThreads: parseFlag('groupThreads', groupThreads ?? 'false'),
     types: types?.split(',').map((type) => type.trim()),
     user,
     limit: limit === undefined ? limits.feedPageSizeDefault : parseCount('limit', limit, 'events', 1, limitMax),
@@ -44,7 +44,7 @@ export function parseParameters(
   };
 }
 
-function parseFlag(name: string, text = 'false'): boolean {
+function parseFlag(name: string, text: string): boolean {
   if (text !== 'true' && text !== 'false') throw badUserInput(`"${name}" must be true or false.`);
   return text === 'true';
 }

@@ -1,6 +1,6 @@
 import { Kind, type FragmentDefinitionNode, type GraphQLResolveInfo, type SelectionNode } from 'graphql';
 import { parseRunId, parseUserId } from '../../events/ids.ts';
-import { everyInclusion, type NotificationRow } from '../../network/feeds/notifications/notification.ts';
+import type { NotificationRow } from '../../network/feeds/notifications/notification.ts';
 import { getNotification } from '../../network/feeds/notifications/service.ts';
 import type { Resolvers } from '../../network/model/graphql/resolvers.ts';
 import { parsePostId } from '../../network/model/values/post-id.ts';
@@ -26,7 +26,7 @@ export const node = {
       if (postId === undefined) {
         const userId = parseUserId(id);
         await waitForAtLeast(context, ['network'], atLeast);
-        if (userId === undefined) return (await getNotification(context, id, everyInclusion)) ?? findTracked(context, id);
+        if (userId === undefined) return (await getNotification(context, id)) ?? findTracked(context, id);
         return (await context.loaders.users.load(userId)) ?? findTracked(context, id);
       }
       const required = requiredProjections(info);

@@ -48,7 +48,7 @@ export async function postPage(context: Context, language: Language, url: string
 }
 
 async function listShownReplies(context: Context, post: PostRow): Promise<PostRow[]> {
-  const replies = await listDescendants(context, post, { first: repliesMax });
+  const replies = await listDescendants(context, post, repliesMax);
   const lines = await Promise.all(replies.map(({ id }) => getLine(context, id)));
   return replies.filter((_, index) => !lines[index]?.hidden);
 }

@@ -21,7 +21,7 @@ export async function profilePage(context: Context, language: Language, handle: 
   const user = await getUser(context, { handle });
   if (user === null) return null;
   if (user.remote) return remotePage(user, user.remote);
-  const posts = await getUserTimeline(context, user.id, { first: pageSize, after });
+  const posts = await getUserTimeline(context, user.id, { first: pageSize, after, includeChannels: false });
   const timeline = await renderArticles(
     context,
     language,

@@ -77,6 +77,14 @@ export const notificationsTexts = {
     ja: '{names}があなたの投稿にいいねしました',
     ar: 'أُعجب {names} بمنشورك',
   },
+  'notifications.other': {
+    en: 'Activity from {names}',
+    de: 'Aktivität von {names}',
+    es: 'Actividad de {names}',
+    fr: 'Activité de {names}',
+    ja: '{names}のアクティビティ',
+    ar: 'نشاط من {names}',
+  },
   'notifications.repost': {
     en: { other: '{names} reposted your post' },
     de: { one: '{names} hat deinen Beitrag geteilt', other: '{names} haben deinen Beitrag geteilt' },

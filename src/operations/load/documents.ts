@@ -18,7 +18,7 @@ export const login = 'mutation ($input: LoginInput!) { login(input: $input) { to
 export const queries = {
   home: `query ($first: Int!) { homeTimeline(first: $first) { ${entries} } }`,
   profile: `query ($handle: String!) { user(handle: $handle) { name bio followerCount followingCount posts(first: 20) { ${entries} } } }`,
-  thread: `query ($id: ID!) { post(id: $id) { ${post} thread(first: 50) { ${post} } } }`,
+  thread: `query ($id: ID!) { post(id: $id) { ${post} linesBelow(first: 50) { post { ${post} } } } }`,
 };
 
 export const homeSubscription = `subscription ($after: String, $since: Position) {

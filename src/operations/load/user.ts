@@ -57,7 +57,8 @@ export function createScenarioUser(client: VirtualUser, { clock, measurements, e
     },
     async thread({ id }) {
       const { post } = await read('thread', queries.thread, { id });
-      return post ? (post as { thread: PostNode[] }).thread.map(toPost) : [];
+      const lines = (post as { linesBelow: { post: PostNode | null }[] } | null)?.linesBelow ?? [];
+      return lines.flatMap((line) => (line.post ? toPost(line.post) : []));
     },
     subscribe: async () => client.subscribe(),
     ask: (name, document, variables = {}) => (isMutation(document) ? write : measured)(name, () => client.query(document, variables)),

@@ -130,7 +130,7 @@ const open = new Set(
   `node viewer viewerRole user post posts postByUrl publicTimeline search hashtagTimeline followsTag suggestions trendingHashtags trendingPosts feed
     resolve statistics cluster channel channels mayCreateChannels channelTimeline inviterName channelLink
   uploadLimits staff userTimeline throughput threadChanges postChanges postStates
-  about registrationOpen invitationValid register login loginByLink recoverAccount beginPasskeyLogin loginByPasskey
+  about invitationValid register login loginByLink recoverAccount beginPasskeyLogin loginByPasskey
   appRequest identityProvider beginProviderLogin loginByProvider joinByProvider
   setupLink redeemSetupLink sendsMail accountLink confirmEmail undoEmailChange requestPasswordReset resetPassword`.split(/\s+/),
 );

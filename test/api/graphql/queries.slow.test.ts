@@ -382,7 +382,7 @@ test.each([
     '{ publicTimeline { edges { node { inReplyTo { id } author { posts(first: 101) { edges { cursor } } } } } } }',
     {},
   ],
-  ['a thread that is too short', '{ publicTimeline { edges { node { ancestors { id } thread(first: 0) { id } } } } }', {}],
+  ['a thread that is too short', '{ publicTimeline { edges { node { linesAbove { id } linesBelow(first: 0) { id } } } } }', {}],
   [
     'a condition that is null',
     'query ($on: Boolean = true) { publicTimeline { edges { node { inReplyTo { id } author { name @include(if: $on) } } } } }',

@@ -112,10 +112,10 @@ export function composing(stage: () => Stage): void {
     await page.unroute('**/graphql');
     await page.getByRole('dialog').getByRole('textbox').first().fill('Second');
     await press('Control+Enter');
-    const query = '{ viewer { posts(replies: true, first: 1) { edges { node { text ancestors { text } } } } } }';
+    const query = '{ viewer { posts(replies: true, first: 1) { edges { node { text linesAbove { post { text } } } } } } }';
     await expect
       .poll(async () => (await gql(system.urls[0], query, {}, tokens['wren'])).viewer.posts.edges[0].node, pollOptions)
-      .toEqual({ text: 'Third', ancestors: [{ text: 'First' }, { text: 'Second' }] });
+      .toEqual({ text: 'Third', linesAbove: [{ post: { text: 'First' } }, { post: { text: 'Second' } }] });
   });
 
   test('lists the users who liked and reposted a post', async () => {

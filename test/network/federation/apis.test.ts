@@ -322,7 +322,7 @@ test('opening a fetched post requests it once, and removes it if it was deleted'
   for (const { id } of [kept, deleted]) ids.push((await ada.ask(`{ resolve(text: "${id}") { post { id } } }`)).resolve.post.id);
   peer.documents.set(deleted['id'], 410);
   peer.requests.length = 0;
-  for (const id of ids) await readPost(ada, id, 'thread { id }');
+  for (const id of ids) await readPost(ada, id, 'linesBelow { id }');
   await system.settled();
   expect(peer.requests.filter((each) => each === `GET ${new URL(kept['id']).pathname}`)).toHaveLength(1);
   await expect.poll(() => Promise.all(ids.map((id) => readPost(ada, id, 'text')))).toEqual([{ text: 'Kept' }, null]);

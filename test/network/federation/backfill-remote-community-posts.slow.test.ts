@@ -122,8 +122,8 @@ describe('threads', () => {
     await eventually(async () => (await notificationKinds(ben)).length > 0, 'the reply arrives');
     release!();
     await settled();
-    expect(await readPost(ada, id, 'thread { text } backfill { running found }')).toEqual({
-      thread: [{ text: 'Answer' }],
+    expect(await readPost(ada, id, 'linesBelow { post { text } } backfill { running found }')).toEqual({
+      linesBelow: [{ post: { text: 'Answer' } }],
       backfill: { running: false, found: 1 },
     });
   });

@@ -5,7 +5,7 @@ import { live } from '../../../src/network/model/sql/live-schema.ts';
 import { measureExpiry } from '../../../src/network/moderation/decisions/jobs.ts';
 import type { OperationName } from '../../../src/operations/control/protocol.ts';
 import { copyOfAccount, deletedOnRefetch, limitPagedRequests } from '../../support/federation/mastodon-behaviors.ts';
-import { homePosts, readPost } from '../../support/federation/reads.ts';
+import { homePosts, readPost, threadTexts } from '../../support/federation/reads.ts';
 import type { Json } from '../../support/federation/scripted-peer.ts';
 import { useScriptedSite } from '../../support/federation/scripted-site.ts';
 import { quietOperation } from '../../support/moderated-site.ts';
@@ -120,7 +120,7 @@ describe('the limit on requests for pages', () => {
     await settled();
     return async () => ({
       ...(await ada.ask(`{ backfill(id: "${post.backfill.id}") { running } }`)).backfill,
-      texts: (await readPost(ada, post.id, 'thread { text }'))['thread'].map(({ text }: Json) => text).toSorted(),
+      texts: (await threadTexts(ada, post.id)).toSorted(),
     });
   }
 

@@ -46,9 +46,9 @@ test(
     expect([reply.visibility, await sees(wren, reply), await sees(warden, reply)]).toEqual(['FOLLOWERS', true, false]);
     const loud = await friend.post('aloud', { inReplyTo: post.id, visibility: 'PUBLIC' });
     const around = await warden.ask(
-      `{ post(id: "${loud.id}") { inReplyTo { id } ancestors { id } linesAbove { post { id } } } user(handle: "wren") { postCount } }`,
+      `{ post(id: "${loud.id}") { inReplyTo { id } linesAbove { post { id } } } user(handle: "wren") { postCount } }`,
     );
-    expect(around).toEqual({ post: { inReplyTo: null, ancestors: [], linesAbove: [{ post: null }] }, user: { postCount: 1 } });
+    expect(around).toEqual({ post: { inReplyTo: null, linesAbove: [{ post: null }] }, user: { postCount: 1 } });
     const grouped = await warden.ask('{ publicTimeline(first: 1) { grouped { node { text inReplyTo { text } } } } }');
     expect(grouped.publicTimeline.grouped).toEqual([{ node: { text: 'aloud', inReplyTo: null } }]);
     for (const user of [wren, friend]) expect(await user.act('repost', `id: "${post.id}"`)).toBe('post-closed');

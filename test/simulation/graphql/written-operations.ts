@@ -105,7 +105,7 @@ const inputs: readonly Written[] = [
   ],
   ['query ($n: Int = 5) { publicTimeline(first: $n) { pageInfo { endCursor } } }', [{ n: 1 }, { n: null }, {}]],
   ['query ($n: Int! = 5) { publicTimeline(first: $n) { pageInfo { endCursor } } }', [{ n: 1 }, { n: null }, {}]],
-  ['query ($n: Int) { post(id: "a") { thread(first: $n, skip: $n) { id } } }', [{}, { n: 1 }, { n: null }]],
+  ['query ($n: Int) { post(id: "a") { replies(first: $n) { edges { cursor } } } }', [{}, { n: 1 }, { n: null }]],
   [
     'query ($n: Int) { a: publicTimeline(first: $n) { edges { node { replies(first: $n) { pageInfo { endCursor } } } } } }',
     [{}, { n: 1 }, { n: null }],
@@ -185,7 +185,7 @@ const inputs: readonly Written[] = [
 /** The same fields with many different arguments, so that some of them fail synchronously and some asynchronously. */
 const failures = Array.from({ length: 20 }, (_, at): readonly Written[] => [
   [
-    `{ publicTimeline(first: ${at}) { edges { cursor node { inReplyTo { id } author { handle posts { edges { cursor } } } mentions { name } ancestors { id } } } } }`,
+    `{ publicTimeline(first: ${at}) { edges { cursor node { inReplyTo { id } author { handle posts { edges { cursor } } } mentions { name } linesAbove { id } } } } }`,
   ],
   [
     `{ user(handle: "u${at}") { name followers { edges { followedAt node { handle following { edges { node { id } } } } } } } sessions { device } }`,

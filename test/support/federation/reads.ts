@@ -27,6 +27,11 @@ export async function repliesTo(user: UserClient, id: string): Promise<Json[]> {
   return nodesOf((await readPost(user, id, `replies(first: 50) { edges { node { ${postFields} } } }`))['replies']);
 }
 
+/** The texts of a post's ancestors or descendants, without placeholders. */
+export async function threadTexts(user: UserClient, id: string, lines: 'linesAbove' | 'linesBelow' = 'linesBelow'): Promise<string[]> {
+  return (await readPost(user, id, `${lines} { post { text } }`))[lines].flatMap(({ post }: Json) => post?.text ?? []);
+}
+
 export function arrivesAtHome(user: UserClient, text: string): Promise<Json> {
   return eventually(
     async () => (await homePosts(user)).find((post) => post['text'].includes(text)),

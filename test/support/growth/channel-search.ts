@@ -40,8 +40,8 @@ export async function growArchive(site: Site, step: Step): Promise<void> {
 
 const edges = '{ edges { cursor node { __typename } } }';
 const posts = '{ edges { cursor node { id text likeCount replyCount viewerLikes author { id handle followerCount viewerFollows } } } }';
-const search = (text: string, where = 'includeChannels: true') => `search(type: POSTS, text: "${text}", ${where}, $page) ${edges}`;
-const tagged = (tag: string) => `hashtagTimeline(tag: "${tag}", includeChannels: true, $page) ${posts}`;
+const search = (text: string, where = '') => `search(type: POSTS, text: "${text}", ${where}, $page) ${edges}`;
+const tagged = (tag: string) => `hashtagTimeline(tag: "${tag}", $page) ${posts}`;
 const onePage = { share: 0 };
 
 export const channelSearchProbes: readonly Probe[] = [

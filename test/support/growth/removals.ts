@@ -35,7 +35,7 @@ export const removalProbes: readonly Probe[] = [
   page('Channel.posts', `channel(id: "<flooded>") { posts(replies: true, $page) ${edges} }`),
   page('Query.homeTimeline', `homeTimeline($page) ${edges}`),
   page('Query.notifications', `notifications($page) ${edges}`),
-  page('Query.hashtagTimeline', `hashtagTimeline(tag: "harvest", includeChannels: true, $page) ${edges}`),
+  page('Query.hashtagTimeline', `hashtagTimeline(tag: "harvest", $page) ${edges}`),
   page('Post.replies', `post(id: "<floodedThread>") { replies($page) ${edges} }`),
   field('ChannelActivity.unreadCount, under removed spam', 'warden', 'channel(id: "<flooded>") { viewerActivity { unreadCount } }'),
   fieldPages('Query.removedPosts', 'flooder', 'removedPosts($page) { edges { cursor node { text reason viewerCanRestore } } }'),

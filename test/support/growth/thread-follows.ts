@@ -60,14 +60,11 @@ export const threadFollowProbes: readonly Probe[] = [
   field('Query.unreadNotifications, many replies in one thread', 'host', unreadNotifications),
   field('ThreadActivity.unreadReplyIds', 'lurker', 'post(id: "<crowded>") { threadActivity { unreadReplyIds } }'),
   field('ThreadActivity.replyCount', 'lurker', `post(id: "<crowded>") { threadActivity { ${thread} } }`),
-  field('ChannelActivity.unreadCount, replies', 'lurker', 'channel(id: "<talk>") { viewerActivity { unreadCount(includeReplies: true) } }'),
+  field('ChannelActivity.unreadCount, replies', 'lurker', 'channel(id: "<talk>") { viewerActivity { unreadCount } }'),
   field('ChannelActivity.unreadThreads', 'lurker', `channel(id: "<talk>") { viewerActivity { unreadThreads { ${thread} } } }`),
-  field(
-    'ChannelActivity.unreadCount, muted replies',
-    'deaf',
-    'channel(id: "<forum>") { viewerActivity { unreadCount(includeReplies: true) } }',
-    { isZero: true },
-  ),
+  field('ChannelActivity.unreadCount, muted replies', 'deaf', 'channel(id: "<forum>") { viewerActivity { unreadCount } }', {
+    isZero: true,
+  }),
   write('createPost, reply to many followers', () => 'createPost(input: { text: "Yes", inReplyTo: "<crowded>" })'),
   write('unfollowThread', () => 'unfollowThread(input: { id: "<crowded>" })'),
   write('markPostsRead', (reply) => `markPostsRead(ids: ["${reply}"])`),

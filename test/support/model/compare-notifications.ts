@@ -31,7 +31,7 @@ export async function compareNotifications(
       logId,
       recipient,
       { take: 'first', count: limits.pageSizeMax },
-      { includeChannels: true },
+      { includeRecords: false, includeModeration: false },
     );
     const label = `notifications of ${model.users.get(recipient)!.handle}`;
     for (const { kind, actor, postId, position } of rows) {

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { readPost, relatedHandles, repliesTo } from '../../support/federation/reads.ts';
+import { readPost, relatedHandles, repliesTo, threadTexts } from '../../support/federation/reads.ts';
 import { hasSnac, startSnac } from '../../support/federation/snac.ts';
 import { freeOrigins, startFederatedSystem } from '../../support/federation/system.ts';
 import { signUp, userClient } from '../../support/user-client.ts';
@@ -29,11 +29,11 @@ test.skipIf(!hasSnac)('a third server finds the reply in a conversation with sna
   await expect.poll(() => repliesTo(ada, post.id), patiently).toHaveLength(1);
 
   const { id } = (await cy.ask(`{ resolve(text: "${post.url}") { post { id } } }`)).resolve.post;
-  await expect.poll(() => readPost(cy, id, 'thread { text }'), patiently).toEqual({ thread: [{ text: 'Surely not' }] });
+  await expect.poll(() => threadTexts(cy, id), patiently).toEqual(['Surely not']);
 
   await snac.api('DELETE', `statuses/${reply.id}`);
   await expect.poll(() => repliesTo(ada, post.id), patiently).toEqual([]);
   // Each gateway refreshes a thread only every few minutes.
   const onSecondGateway = userClient(third.urls[1], cy.handle, cy.token);
-  await expect.poll(() => readPost(onSecondGateway, id, 'thread { text }'), patiently).toEqual({ thread: [] });
+  await expect.poll(() => threadTexts(onSecondGateway, id), patiently).toEqual([]);
 });

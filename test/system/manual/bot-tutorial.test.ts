@@ -37,7 +37,9 @@ test('the tutorial bot replies to each mention exactly once, despite restarts, a
   let bot = await startBot();
   const { id } = (await mention()).createPost.post;
   await expect.poll(bot.output, patiently).toContain(run.output);
-  await expect.poll(() => gql(url, `{ post(id: "${id}") { thread { text } } }`)).toEqual({ post: { thread: [{ text: 'Word count: 5' }] } });
+  await expect
+    .poll(() => gql(url, `{ post(id: "${id}") { linesBelow { post { text } } } }`))
+    .toEqual({ post: { linesBelow: [{ post: { text: 'Word count: 5' } }] } });
 
   // The bot misses more than one page of notifications.
   await bot.kill();

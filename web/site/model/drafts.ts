@@ -85,8 +85,9 @@ function newDraft(draftKey: string): Draft {
   const parent = cachedPost(draftKey).value;
   if (!parent) return newReplies.get(keyOf(draftKey)) ?? emptyDraft;
   const { contentWarning: warning, visibility } = parent;
-  const channel = parent.channel ? { ...parent.channel, isPrivate: visibility === 'FOLLOWERS' } : undefined;
-  const audience = { isUnlisted: visibility === 'UNLISTED', isForFollowers: visibility === 'FOLLOWERS' || undefined, channel };
+  const channel = parent.channel ? { ...parent.channel, isPrivate: parent.channel.access !== 'OPEN' } : undefined;
+  const isForFollowers = visibility === 'FOLLOWERS' || channel?.isPrivate || undefined;
+  const audience = { isUnlisted: visibility !== 'PUBLIC' && !isForFollowers, isForFollowers, channel };
   const reply = { ...emptyDraft, ...audience, inReplyTo: draftKey, warning, inheritedWarning: warning };
   newReplies.set(keyOf(draftKey), reply);
   return reply;

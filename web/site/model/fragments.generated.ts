@@ -1,5 +1,7 @@
 // Generated from fragments.graphql by `npm run generate`. Do not edit.
 
+export type ChannelAccess = 'APPROVAL' | 'INVITATION' | 'OPEN';
+
 export type ChannelRole = 'BANNED' | 'INVITED' | 'MANAGER' | 'MEMBER' | 'NONE' | 'REQUESTED';
 
 export type FilterAction = 'BLUR' | 'HIDE' | 'WARN';
@@ -10,7 +12,7 @@ export type Interaction = 'LIKE' | 'REPLY' | 'REPOST';
 
 export type PlaybackType = 'AUDIO' | 'VIDEO';
 
-export type PostVisibility = 'FOLLOWERS' | 'PUBLIC' | 'UNLISTED';
+export type PostVisibility = 'CHANNEL' | 'FOLLOWERS' | 'PUBLIC' | 'UNLISTED';
 
 export type QuotePolicy = 'EVERYBODY' | 'FOLLOWERS' | 'NOBODY';
 
@@ -168,10 +170,15 @@ export type Post = PostContent & {
     readonly url: string;
     readonly author: { readonly handle: string; readonly name: string };
   } | null;
-  readonly channel: { readonly id: string; readonly name: string; readonly viewerRole: ChannelRole } | null;
+  readonly channel: {
+    readonly id: string;
+    readonly name: string;
+    readonly access: ChannelAccess;
+    readonly viewerRole: ChannelRole;
+  } | null;
   readonly author: User;
 };
-export const postFragment = "fragment Post on Post{id url createdAt visibility isReply ...PostContent replyCount repostCount likeCount viewerLikes viewerReposted viewerBookmarked inReplyTo{id url author{handle name}}channel{id name viewerRole}author{...User}}";
+export const postFragment = "fragment Post on Post{id url createdAt visibility isReply ...PostContent replyCount repostCount likeCount viewerLikes viewerReposted viewerBookmarked inReplyTo{id url author{handle name}}channel{id name access viewerRole}author{...User}}";
 
 export type PageInfo = {
   readonly hasNextPage: boolean;

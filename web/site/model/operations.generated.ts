@@ -38,7 +38,7 @@ export type PollInput = {
   readonly seconds: number;
 };
 
-export type PostVisibility = 'FOLLOWERS' | 'PUBLIC' | 'UNLISTED';
+export type PostVisibility = 'CHANNEL' | 'FOLLOWERS' | 'PUBLIC' | 'UNLISTED';
 
 export type QuotePolicy = 'EVERYBODY' | 'FOLLOWERS' | 'NOBODY';
 
@@ -54,12 +54,12 @@ export const userErrorFragment = "fragment UserError on UserError{code message m
 
 export type ViewerQuery = { readonly viewer: Profile | null; readonly unreadNotifications: number };
 export const viewerQuery = (
-  "{viewer{...Profile}unreadNotifications(includeChannels:true includeModeration:true groupThreads:true)}" + profileFragment + userFragment
+  "{viewer{...Profile}unreadNotifications(groupThreads:true)}" + profileFragment + userFragment
 ) as Operation<ViewerQuery, Record<string, never>>;
 
 export type UnreadNotificationsQuery = { readonly unreadNotifications: number };
 export const unreadNotificationsQuery = (
-  "{unreadNotifications(includeChannels:true includeModeration:true groupThreads:true)}"
+  "{unreadNotifications(groupThreads:true)}"
 ) as Operation<UnreadNotificationsQuery, Record<string, never>>;
 
 export type UnreadConversationsQuery = {

@@ -77,15 +77,20 @@ async function toMutedAccount(user: UserRow, context: Context) {
   return { ...(await toAccount(user, context)), mute_expires_at: formatTimeOrNull(await getMuteExpiry(context, user.id)) };
 }
 
+const chosen = { source: 'staff', sources: ['featured'] };
+const popular = { source: 'global', sources: ['most_interactions'] };
+/** Mastodon has nothing for inviters and new members, so they get the closest source. */
 const sources = {
+  INVITER: chosen,
   FRIENDS: { source: 'past_interactions', sources: ['friends_of_friends'] },
-  CHOSEN: { source: 'staff', sources: ['featured'] },
-  POPULAR: { source: 'global', sources: ['most_interactions'] },
+  CHOSEN: chosen,
+  POPULAR: popular,
+  NEW_MEMBERS: popular,
 };
 
 async function suggested(call: Call) {
   const { context, params } = call;
   const offset = params.count('offset') ?? 0;
   const all = await listSuggestions(context, { first: Math.min(offset + parseLimit(call, 40), 80) });
-  return Promise.all(all.slice(offset).map(async ({ user, reason }) => ({ ...sources[reason], account: await toAccount(user, context) })));
+  return Promise.all(all.slice(offset).map(async ({ user, source }) => ({ ...sources[source], account: await toAccount(user, context) })));
 }

@@ -95,10 +95,8 @@ async function findPosts(query: string, count: number, call: Call): Promise<read
   const author = params.text('account_id');
   const local = query.replaceAll(/(?<=from:)\S+/g, (handle) => withoutHost(handle, context));
   const text = author ? `${local} from:@${orNotFound(await findUserByNumericId(author, context)).handle}` : local;
-  const exact = { text, includeChannels: context.session !== null && hasScope(context.session, 'read:statuses') };
-  // Apps cannot ask for other forms of the words, so they get them if there is nothing else. That must not depend on the page.
-  const wordForms = (await searchForPosts(context, { ...exact, first: 1 })).edges.length === 0;
-  const matches = fromConnection(searchCursorKind('POSTS', text), (args) => searchForPosts(context, { ...args, ...exact, wordForms }));
+  const includeChannels = context.session !== null && hasScope(context.session, 'read:statuses');
+  const matches = fromConnection(searchCursorKind('POSTS', text), (args) => searchForPosts(context, { ...args, text, includeChannels }));
   const read = await boundedByIds(matches, call);
   const rows: PostRow[] = [];
   let after: Position | undefined;

@@ -60,7 +60,7 @@ async function thread(call: Call) {
   const post = await requirePost(call);
   setAsyncRefreshHeader(call, await context.services.fediverse?.backfillThread(context, post));
   const [ancestorsMax, descendantsMax] = context.viewerId ? threadMax.loggedIn : threadMax.loggedOut;
-  const parts = await Promise.all([listAncestors(context, post, ancestorsMax), listDescendants(context, post, { first: descendantsMax })]);
+  const parts = await Promise.all([listAncestors(context, post, ancestorsMax), listDescendants(context, post, descendantsMax)]);
   const [ancestors, descendants] = await Promise.all(parts.map((rows) => Promise.all(rows.map((row) => toThreadStatus(row, context)))));
   return { ancestors, descendants };
 }

@@ -105,7 +105,7 @@ async function profile(call: Call) {
   const latest = await backfill(false);
   let isAtEnd = false;
   const read = fromConnection(`user/${user.id}`, async (page) => {
-    const posts = await getUserTimeline(context, user.id, { ...page, ...filter, replies, reposts: !isOwnOnly });
+    const posts = await getUserTimeline(context, user.id, { ...page, ...filter, replies, reposts: !isOwnOnly, includeChannels: false });
     isAtEnd = !page.before && !posts.pageInfo.hasNextPage;
     return posts;
   });

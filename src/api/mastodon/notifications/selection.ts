@@ -1,5 +1,5 @@
 import { withoutCleared, type NotificationFilter, type ReactionGroup } from '../../../network/feeds/notifications/filter.ts';
-import { notificationKinds } from '../../../network/feeds/notifications/notification.ts';
+import { commonKinds, isCommonKind } from '../../../network/feeds/notifications/notification.ts';
 import { filterNotifications, getNotification } from '../../../network/feeds/notifications/service.ts';
 import { mastodonTypeByKind } from '../../../network/feeds/web-push/apps/notification-types.ts';
 import type { Context } from '../../../network/model/context.ts';
@@ -28,7 +28,7 @@ export async function selectNotifications({ params, context }: Call): Promise<Se
     from === undefined ? undefined : findUserByNumericId(from, context),
   ]);
   const { numericIds } = context.services;
-  const kinds = actor === null ? [] : notificationKinds.filter((kind) => isWantedType(mastodonTypeByKind[kind]));
+  const kinds = actor === null ? [] : commonKinds.filter((kind) => isWantedType(mastodonTypeByKind[kind]));
   const includesStrangers = params.flag('include_filtered') ?? params.has('account_id');
   const cleared = numericIds.parseBound(dismissed.get('all') ?? '');
   const filter = { kinds, includesStrangers, actorId: actor?.id, clearedUpTo: cleared, except: toExclusions(dismissed, numericIds) };
@@ -45,6 +45,7 @@ export async function selectNotifications({ params, context }: Call): Promise<Se
 }
 
 export async function findNotification(id: string, context: Context): Promise<NotificationSource | undefined> {
-  const row = (await getNotification(context, `${id}-${context.viewerId}`)) ?? (await findNotifyingMessage(id, context));
+  const found = await getNotification(context, `${id}-${context.viewerId}`);
+  const row = found && isCommonKind(found.kind) ? found : await findNotifyingMessage(id, context);
   return row && !isDismissed(row, await dismissals.read(context), context.services.numericIds) ? row : undefined;
 }

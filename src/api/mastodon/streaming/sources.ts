@@ -10,6 +10,7 @@ import type { FeedItem } from '../../../network/model/live/feed-item.ts';
 import { Removal } from '../../../network/feeds/timelines/subscriptions/items.ts';
 import { toStreamedStatus } from './new-status.ts';
 import { watchPostChanges } from '../../../network/content/edits/service/read.ts';
+import { commonKinds } from '../../../network/feeds/notifications/notification.ts';
 import { watchNotifications } from '../../../network/feeds/notifications/service.ts';
 import { watchFilterChanges } from '../../../network/graph/filters/service/watch.ts';
 import type { PostRow } from '../../../network/model/rows/post-row.ts';
@@ -53,7 +54,7 @@ export async function relayEdits(listener: Listener): Promise<void> {
 }
 
 export function relayNotifications(listener: Listener): void {
-  const stream = watchNotifications(listener.context, {});
+  const stream = watchNotifications(listener.context, { kinds: commonKinds });
   relay(listener, 'notifications', stream, async ({ notifications: edge }, context) => [
     ['notification', edge && (await toNotification(edge.node, context))],
   ]);

@@ -22,7 +22,7 @@ export const postEndpoints: readonly Endpoint[] = [
     example: tweetExample,
     async run(context, { path, page }) {
       const { id } = await requireUser(context, path.user_id);
-      const posts = await getUserTimeline(context, id, { ...page, reposts: false }, { counts: false });
+      const posts = await getUserTimeline(context, id, { ...page, reposts: false, includeChannels: false }, { counts: false });
       return toTweetPage(context, posts);
     },
   }),

@@ -11,7 +11,7 @@ export const suggestionEndpoints: readonly Endpoint[] = [
     example: { user_id: '5f0c2d4e-…', name: 'ada', reason: 'FRIENDS' },
     async run(context, { page }) {
       const suggestions = await listSuggestions(context, { first: page.first });
-      return new RestPage(suggestions.map(({ user, reason }) => ({ user_id: user.id, name: user.handle, reason })));
+      return new RestPage(suggestions.map(({ user, source }) => ({ user_id: user.id, name: user.handle, reason: source })));
     },
   }),
 ];

@@ -77,7 +77,6 @@ export const hasChannelOrTopics = (details: PostDetails | undefined): boolean =>
 
 const customAudienceNames = { channel: 'CHANNEL' } as const satisfies Record<CustomAudience, string>;
 
-/** For the product's own code, which could show a `FOLLOWERS` post to the author's followers. */
 export function audienceNameOf(
   details: PostDetails | undefined,
 ): ReturnType<typeof visibilityNameOf> | (typeof customAudienceNames)[CustomAudience] {
@@ -85,7 +84,7 @@ export function audienceNameOf(
   return isCustomAudience(audience) ? customAudienceNames[audience] : visibilityNameOf(details);
 }
 
-/** Returns the nearest visibility that clients know. It only labels a post: never derive an audience from it. */
+/** Returns the nearest visibility, for an API that has no channels. It only labels a post: never derive an audience from it. */
 export function visibilityNameOf(details: PostDetails | undefined): 'PUBLIC' | 'UNLISTED' | 'FOLLOWERS' {
   return isPublic(details) ? 'PUBLIC' : isPublicOrUnlisted(details) || details?.channel?.open ? 'UNLISTED' : 'FOLLOWERS';
 }

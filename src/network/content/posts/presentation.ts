@@ -13,7 +13,7 @@ export function displayTextOf({ text, data, media }: Pick<PostRow, 'text' | 'dat
   return data && !media?.length && text.trim() === '' ? t('posts.dataOnly') : text;
 }
 
-/** Like `visibilityNameOf`, it only labels a post. */
+/** `visibilityNameOf` for a row. */
 export function visibilityOf({ restrictedTo, unlisted, channel }: PostRow): PostVisibility {
   return restrictedTo && !channel?.open ? 'FOLLOWERS' : unlisted ? 'UNLISTED' : 'PUBLIC';
 }

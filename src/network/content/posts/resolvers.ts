@@ -43,7 +43,7 @@ export const resolvers = {
   Post: {
     url: (post, _, context) => postUrl(context, post),
     createdAt: writtenAt,
-    visibility: visibilityOf,
+    visibility: (post) => (post.channel ? 'CHANNEL' : visibilityOf(post)),
     data: ({ data }) => decodeData(data),
     media: attachmentsOf,
     hashtags: ({ text }) => extractEntities(text).hashtags.map(({ name }) => name),

@@ -1,6 +1,6 @@
 import { toPayload, type Payload } from '../../model/graphql/payload.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
-import { visibilityNameOf } from '../posts/details.ts';
+import { audienceNameOf } from '../posts/details.ts';
 import { toCreatePostInput } from '../posts/resolvers.ts';
 import type { ScheduledPost } from './queries.ts';
 import { cancelScheduledPost, schedulePost, updateScheduledPost } from './service/manage.ts';
@@ -25,7 +25,7 @@ export const resolvers = {
   },
   ScheduledPost: {
     contentWarning: ({ details }) => details.contentWarning,
-    visibility: ({ details }) => visibilityNameOf(details),
+    visibility: ({ details }) => audienceNameOf(details),
     media: ({ details }) => details.media?.map((image) => ({ ...image, signed: true as const })) ?? [],
     pollOptions: ({ details }) => details.poll?.options ?? [],
     poll: ({ details: { poll } }) =>

@@ -47,11 +47,9 @@ export async function readDescendants(
   logId: LogId,
   viewer: UserId | null,
   post: PostId,
-  skip: number,
   count: number,
 ): Promise<readonly PostRow[]> {
-  const ids = await readVisibleDescendantIds(db, { viewer, post, count: skip + count });
-  return findPosts(db, logId, viewer, ids.slice(skip));
+  return findPosts(db, logId, viewer, await readVisibleDescendantIds(db, { viewer, post, count }));
 }
 
 /** Returns the ids of up to `count` ancestors, including deleted ones, ending with the parent. */

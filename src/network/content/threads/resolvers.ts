@@ -11,9 +11,7 @@ import {
   isParticipant,
   listAddressees,
   listAncestorLines,
-  listAncestors,
   listDescendantLines,
-  listDescendants,
   listOtherParticipants,
   watchThread,
 } from './service/read.ts';
@@ -52,8 +50,6 @@ export const resolvers = {
     isReply,
     inReplyTo: ({ inReplyTo }, _, { loaders }) => (inReplyTo === null ? null : loaders.shownPost(inReplyTo)),
     replies: (post, args, context) => listReplies(context, post, args),
-    ancestors: (post, _, context) => listAncestors(context, post),
-    thread: (post, args, context) => listDescendants(context, post, args),
     linesAbove: (post, _, context) => listAncestorLines(context, post),
     linesBelow: (post, args, context) => listDescendantLines(context, post, args),
     line: ({ id }, _, context) => getLine(context, id),

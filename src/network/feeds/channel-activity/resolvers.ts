@@ -49,7 +49,7 @@ export const resolvers = {
 
   ChannelActivity: {
     unreadCount: async (activity, { includeReplies }, context) =>
-      (includeReplies ? await listUnreadThreads(context, activity) : activity.postIds).length,
+      (includeReplies === false ? activity.postIds : await listUnreadThreads(context, activity)).length,
     oldestUnreadPostId: oldestUnreadPostOf,
     unreadThreads: async (activity, _, context) => (await listUnreadThreads(context, activity)).map((postId) => ({ postId })),
     latestPost: ({ channelId }, _, context) => getLatestPost(context, channelId),

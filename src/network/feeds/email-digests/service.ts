@@ -22,7 +22,7 @@ export async function setEmailDigests(
   context: Context,
   { enabled, includeChannels, commandId }: IdempotentInput & { readonly enabled: boolean; readonly includeChannels?: boolean | null },
 ): Promise<Result> {
-  const channels = enabled && includeChannels ? ({ includesChannels: true } as const) : {};
+  const channels = enabled && includeChannels !== false ? ({ includesChannels: true } as const) : {};
   return toResult(await sendCommand(context, { type: 'ChooseEmailDigests', enabled, ...channels }, commandId), 'enabled');
 }
 

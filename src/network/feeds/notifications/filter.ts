@@ -2,7 +2,7 @@ import type { UserId } from '../../../events/ids.ts';
 import { comparePositions, positionParameter, type Position } from '../../../events/position.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 import type { PostId } from '../../model/values/post-id.ts';
-import { everyInclusion, selectedKinds, type KindSelection, type NotificationKind, type NotificationList } from './notification.ts';
+import { selectedKinds, type KindSelection, type NotificationKind, type NotificationList } from './notification.ts';
 
 // Every connection keeps the plans of its statements. All lists and filters therefore share one statement, and differ only in its parameters.
 
@@ -53,14 +53,14 @@ export const filterParameters: FilterSql = {
   excluded: '$9::jsonb',
 };
 
-const allKinds = selectedKinds(everyInclusion);
+const allKinds = selectedKinds({ groupThreads: true });
 
 /** An SQL condition: replies in channels notify as `THREAD`, and not as `REPLY` or `CONVERSATION`. */
 export const groupsThreads = ({ kinds }: Pick<FilterSql, 'kinds'>): string => `('THREAD' = any(${kinds}))`;
 
 /** The whole list `ALL`, with every kind. */
 export const noFilter = (groupThreads: boolean): FilterSql => ({
-  kinds: `'${plainArray(selectedKinds({ ...everyInclusion, groupThreads }))}'::text[]`,
+  kinds: `'${plainArray(selectedKinds({ groupThreads }))}'::text[]`,
   includesOrdinary: 'true',
   includesStrangers: 'false',
   actor: 'null::uuid',

@@ -1,11 +1,11 @@
 import { isCollectionName } from '../../content/records/keys.ts';
 import type { Inclusions, NotificationRow } from './notification.ts';
 
-/** The value of `Notification.group`. Records have one only on request, because earlier clients take every group for likes or reposts. */
+/** The value of `Notification.group`. */
 export function groupOf({ kind, postId, record, thread }: NotificationRow, { includeRecords }: Inclusions): string | null {
   if (thread) return `${kind}-${thread.id}`;
   if (kind === 'LIKE' || kind === 'REPOST') return `${kind}-${postId}`;
-  return includeRecords && record && postId ? `${kind}-${postId}-${record.collection}` : null;
+  return includeRecords !== false && record && postId ? `${kind}-${postId}-${record.collection}` : null;
 }
 
 /** `groupOf` for the row `event` of `recordSource`. */

@@ -9,8 +9,8 @@ import type { NumericIds } from '../../../events/numeric-ids.ts';
 /** The kinds that are rows of the table `notifications`. */
 export const storedKinds = ['FOLLOW', 'LIKE', 'REPOST', 'REPLY', 'CONVERSATION', 'QUOTE'] as const;
 
-/** The kinds that every client knows. The others are returned only to those that ask for them. */
-export const notificationKinds = [...storedKinds, 'FOLLOW_REQUEST', 'MENTION', 'EDIT', 'POLL', 'POST'] as const;
+/** The kinds that the Mastodon API has too. */
+export const commonKinds = [...storedKinds, 'FOLLOW_REQUEST', 'MENTION', 'EDIT', 'POLL', 'POST'] as const;
 
 export const channelKinds = [
   'CHANNEL_INVITATION',
@@ -24,12 +24,12 @@ export const channelKinds = [
 
 export const moderationKinds = ['POST_RESTORED', 'OWNERSHIP_TRANSFERRED', 'JOINED_BY_LINK'] as const;
 
-export type CommonKind = (typeof notificationKinds)[number];
+export type CommonKind = (typeof commonKinds)[number];
 export type ChannelKind = (typeof channelKinds)[number];
 export type ModerationKind = (typeof moderationKinds)[number];
 export type NotificationKind = CommonKind | ChannelKind | ModerationKind | 'RECORD' | 'THREAD';
 
-/** The further kinds that a client has asked for. */
+/** Each `include` option leaves its kinds out if it is false. */
 export interface Inclusions {
   readonly includeRecords?: boolean | null | undefined;
   readonly includeChannels?: boolean | null | undefined;
@@ -39,7 +39,7 @@ export interface Inclusions {
 }
 
 export interface KindSelection extends Inclusions {
-  /** Exactly these kinds, whatever the inclusions say. A client that names a kind knows it. */
+  /** Exactly these kinds, whatever the inclusions say. */
   readonly kinds?: readonly NotificationKind[] | null | undefined;
 }
 
@@ -53,22 +53,15 @@ export function selectedKinds({
 }: KindSelection): NotificationKind[] {
   if (kinds) return [...new Set(kinds)];
   return [
-    ...notificationKinds,
-    ...(includeRecords ? (['RECORD'] as const) : []),
-    ...(includeChannels ? channelKinds : []),
-    ...(includeModeration ? moderationKinds : []),
+    ...commonKinds,
+    ...(includeRecords === false ? [] : (['RECORD'] as const)),
+    ...(includeChannels === false ? [] : channelKinds),
+    ...(includeModeration === false ? [] : moderationKinds),
     ...(groupThreads ? (['THREAD'] as const) : []),
   ];
 }
 
-export const everyInclusion = {
-  includeRecords: true,
-  includeChannels: true,
-  includeModeration: true,
-  groupThreads: true,
-} satisfies Required<Inclusions>;
-
-export const isCommonKind = (kind: NotificationKind): kind is CommonKind => (notificationKinds as readonly string[]).includes(kind);
+export const isCommonKind = (kind: NotificationKind): kind is CommonKind => (commonKinds as readonly string[]).includes(kind);
 
 export interface Notification {
   readonly recipient: UserId;

@@ -13,14 +13,7 @@ import { countNotifications, findNotifications, readNotifications } from './quer
 import type { NotificationFilter, ReactionGroup } from './filter.ts';
 import { isGroup } from './group.ts';
 import { findGroupBounds, findSkippingBound, summarizeGroups, type Bounds, type GroupSummary } from './group-queries.ts';
-import {
-  everyInclusion,
-  selectedKinds,
-  type Inclusions,
-  type KindSelection,
-  type NotificationList,
-  type NotificationRow,
-} from './notification.ts';
+import { selectedKinds, type KindSelection, type NotificationList, type NotificationRow } from './notification.ts';
 import { changeRelationship, type OtherUserInput, type RelationshipResult } from '../../graph/relationships/service.ts';
 import type { ReadState } from './read-markers.ts';
 
@@ -54,22 +47,14 @@ export function filterNotifications(context: Context, range: PageRange, filter: 
 }
 
 /** Returns null unless the id belongs to one of the viewer's notifications. */
-export async function getNotification(
-  { services, viewerId }: Context,
-  id: string,
-  inclusions: Inclusions = {},
-): Promise<NotificationRow | null> {
+export async function getNotification({ services, viewerId }: Context, id: string): Promise<NotificationRow | null> {
   const [, number = '', recipient] = notificationIdPattern.exec(id) ?? [];
   const position = services.numericIds.parse(number);
   if (position === undefined || viewerId === null || recipient !== viewerId) return null;
   const { database, logId } = services;
   const range = { take: 'first', count: 1, after: shifted(position, 1), before: shifted(position, -1), isOneWay: true } as const;
-  const { rows } = await readNotifications(database, logId, viewerId, range, {
-    includesStrangers: true,
-    ...inclusions,
-    groupThreads: false,
-  });
-  if (rows[0] || !inclusions.groupThreads) return rows[0] ?? null;
+  const { rows } = await readNotifications(database, logId, viewerId, range, { includesStrangers: true });
+  if (rows[0]) return rows[0];
   // A list has only the latest notification of a thread.
   return (await findNotifications(database, logId, [{ recipient: viewerId, position, groupThreads: true }])).notifications[0] ?? null;
 }
@@ -129,7 +114,7 @@ export async function markNotificationRead(context: Context, id: string): Promis
   const viewerId = viewerOf(context);
   const { readMarkers, readWatchers } = context.services;
   if (!notificationIdPattern.test(id)) throw badUserInput('"id" must be the id of a notification.');
-  const notification = await getNotification(context, id, everyInclusion);
+  const notification = await getNotification(context, id);
   if (notification === null) return { ok: true };
   await readMarkers.add(viewerId, notification.position);
   readWatchers.publish(viewerId);

@@ -47,8 +47,8 @@ export async function searchForPosts(context: Context, input: SearchInput): Prom
   const viewer = search.inLibrary ? viewerOf(context) : context.viewerId;
   const channelId = typeof input.channel === 'string' ? await findReadableChannelId(context, input.channel) : undefined;
   if (channelId === null) return emptyConnection(context);
-  const forms = input.wordForms ? await findWordForms(database, search.words, await languagesOf(context, input)) : [];
-  const options = { forms, matchesPrefixes: input.broad ?? false, includesChannels: input.includeChannels ?? false, channelId };
+  const forms = input.wordForms === false ? [] : await findWordForms(database, search.words, await languagesOf(context, input));
+  const options = { forms, matchesPrefixes: input.broad ?? false, includesChannels: input.includeChannels ?? true, channelId };
   await searchIndex.waitUntilCurrent();
   const read = async (part: PageRange) =>
     toConnection(await searchIndex.read((db) => searchPosts(db, logId, viewer, { ...search, ...options }, part)), logId, (row) =>

@@ -95,7 +95,7 @@ const historyWords = table({
 /** An SQL array of the keys that narrow a search to one channel, or to all that a viewer can read. */
 export const channelKeysSql = '(array[channel_id, access_key])';
 
-/** Like `postWords`, for posts in channels. A search that does not ask for channels never reads this table. */
+/** Like `postWords`, for posts in channels. A search that leaves out channels never reads this table. */
 const channelWords = table({
   name: 'channel_words',
   columns: { post_id: 'uuid not null', place: 'bigint not null', channel_id: 'uuid not null', access_key: 'uuid not null', ...termColumns },

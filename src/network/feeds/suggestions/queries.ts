@@ -15,7 +15,6 @@ import { hasCustomAudience } from '../../model/values/audience.ts';
 export interface Suggestion {
   readonly user: UserRow;
   readonly source: keyof typeof sources;
-  readonly reason: (typeof reasons)[keyof typeof sources];
   /** Up to three of the viewer's followees who follow the suggested user. */
   readonly through: readonly UserId[];
 }
@@ -64,9 +63,6 @@ const sources = {
   NEW_MEMBERS: `
     select id, place as score, '{}'::text[] as through from (select id, place from ${live}.users where host is null order by place desc limit ${candidatesMax}) newest`,
 };
-
-/** Released clients know only three reasons, so each later source reports the closest one. */
-const reasons = { INVITER: 'CHOSEN', FRIENDS: 'FRIENDS', CHOSEN: 'CHOSEN', POPULAR: 'POPULAR', NEW_MEMBERS: 'POPULAR' } as const;
 
 const hasNotified = (actor: string, recipient: string, kinds: string) =>
   `exists (select from ${live}.notifications where recipient = ${recipient} and kind in (${kinds}) and actor = ${actor} and not undone)`;
@@ -117,8 +113,7 @@ export async function findSuggestions(
         ) best join ${live}.users using (id) order by score desc, id`,
       values: [viewer, Math.round(now - moderationWindowMs), count, ...(source === 'CHOSEN' ? [textArray(chosen)] : [])],
     });
-    for (const row of rows)
-      if (!found.has(row.user_id)) found.set(row.user_id, { user: userRow(row), source, reason: reasons[source], through: row.through });
+    for (const row of rows) if (!found.has(row.user_id)) found.set(row.user_id, { user: userRow(row), source, through: row.through });
   }
   return [...found.values()].slice(0, count);
 }

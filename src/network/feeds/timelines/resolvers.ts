@@ -23,7 +23,8 @@ export const resolvers = {
   User: {
     async posts(user, args, context, info) {
       if (user.remote && !args.after && !args.before) await context.services.fediverse?.backfillProfile(context, user, false);
-      const input = { ...args, onlyMedia: args.onlyMedia === true, ...(args.onlyMedia && { reposts: false }) };
+      const filter = { includeChannels: args.includeChannels ?? true, onlyMedia: args.onlyMedia ?? false };
+      const input = { ...args, ...filter, ...(filter.onlyMedia && { reposts: false }) };
       return getUserTimeline(context, user.id, input, { counts: selectsCounts(info) });
     },
   },

@@ -31,7 +31,7 @@ export interface CountsOption {
 type PageInput = PageArguments & AtLeast;
 
 interface HomeFilterInput extends FilterInput {
-  /** Whether to include every reply in the viewer's channels. */
+  /** Whether to include every reply in the viewer's channels. The default is true. */
   readonly includeChannelReplies?: boolean | null;
 }
 
@@ -49,7 +49,9 @@ interface ScopeInput extends ChannelsInput {
   readonly scope?: TimelineScope | null;
 }
 
-export interface ProfileInput extends PageArguments, Pick<ProfileFilter, 'onlyMedia' | 'tags'>, ChannelsInput {
+export interface ProfileInput extends PageArguments, Pick<ProfileFilter, 'onlyMedia' | 'tags'> {
+  /** It has no default, because some callers publish the posts, or cannot say that one is in a channel. */
+  readonly includeChannels: boolean;
   readonly replies?: ProfileFilter['replies'] | null;
   readonly reposts?: boolean | null;
 }
@@ -76,7 +78,7 @@ export async function getHomeTimeline(
 }
 
 const homeFilterOf = (input: HomeFilterInput): HomeFilter => ({
-  channelReplies: input.includeChannelReplies ?? false,
+  channelReplies: input.includeChannelReplies ?? true,
   ...parseFilter(input),
 });
 
@@ -108,7 +110,7 @@ export async function getHashtagTimeline(
   input: PageInput & ChannelsInput & { readonly tag: string },
 ): Promise<Connection<PostRow>> {
   const { key, name } = requireTag(input.tag);
-  const filter = { anyOf: [key], includesChannels: input.includeChannels ?? false, includesHistory: true };
+  const filter = { anyOf: [key], includesChannels: input.includeChannels ?? true, includesHistory: true };
   return getFilteredHashtagTimeline(context, `tag/${name}`, filter, input);
 }
 
@@ -144,7 +146,7 @@ export function getUserTimeline(
     reposts: input.reposts ?? true,
     onlyMedia,
     tags,
-    includesChannels: input.includeChannels ?? false,
+    includesChannels: input.includeChannels,
   };
   const pages = loaders.once(
     `posts ${filter.replies} ${filter.reposts} ${counts} ${onlyMedia} ${filter.includesChannels} ${tags.join()}`,
@@ -198,5 +200,6 @@ export function watchHashtagTimeline(
   { counts }: CountsOption = {},
 ): PostStream {
   const { key, name } = requireTag(input.tag);
-  return services.liveFeed.publicTimeline(viewerId, key, resumePosition(input, `tag/${name}`, services), counts, filterOf(input, services));
+  const filter = { scope: 'LOCAL', includesChannels: input.includeChannels ?? true } as const;
+  return services.liveFeed.publicTimeline(viewerId, key, resumePosition(input, `tag/${name}`, services), counts, filter);
 }

@@ -69,7 +69,7 @@ export async function buildPushMessage(
 export async function countUnread(
   { database, readMarkers }: Pick<Reads, 'database' | 'readMarkers'>,
   recipient: UserId,
-  { channels, threads }: { readonly channels?: boolean | undefined; readonly threads?: boolean | undefined },
+  { channels = false, threads }: { readonly channels?: boolean | undefined; readonly threads?: boolean | undefined },
 ): Promise<number> {
   const inclusions = { includeChannels: channels, includeModeration: channels, groupThreads: threads };
   return countNotifications(database, recipient, await readMarkers.find(recipient), unreadMax, inclusions);

@@ -1,4 +1,3 @@
-import { getRegistrationMode } from '../registration/service/mode.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import type { SessionSummary } from '../../../gateway/sessions/sessions.ts';
@@ -30,7 +29,6 @@ export const resolvers = {
     viewer: (_, args, context) => getViewer(context, args),
     user: (_, args, context) => getUser(context, args),
     sessions: (_, __, context) => listSessions(context),
-    registrationOpen: async (_, __, context) => (await getRegistrationMode(context)) === 'OPEN',
     async waysIn(_, __, context) {
       viewerOf(context);
       await waitForLogTail(context.services);

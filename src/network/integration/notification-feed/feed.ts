@@ -60,7 +60,7 @@ export class NotificationFeed {
   /** @throws {FeedError}, {LogUnavailable}, NOT_CAUGHT_UP */
   async read({ after, limit, waitMs, signal, ...inclusions }: NotificationQuery): Promise<NotificationPage> {
     const { log, clock, caughtUp } = this.#ports;
-    const kinds = new Set(['MESSAGE', ...selectedKinds({ ...inclusions, includeRecords: true })]);
+    const kinds = new Set(['MESSAGE', ...selectedKinds(inclusions)]);
     const { groupThreads } = inclusions;
     const deadline = clock.monotonicMs() + waitMs;
     let reached = await this.#cursors.resolve(after ?? undefined);

@@ -68,7 +68,7 @@ export type NotificationKind = 'FOLLOW' | 'FOLLOW_REQUEST' | 'MENTION' | 'REPLY'
 
 export type PlaybackType = 'VIDEO' | 'AUDIO';
 
-export type PostVisibility = 'PUBLIC' | 'UNLISTED' | 'FOLLOWERS';
+export type PostVisibility = 'PUBLIC' | 'UNLISTED' | 'FOLLOWERS' | 'CHANNEL';
 
 export type QuotePolicy = 'EVERYBODY' | 'FOLLOWERS' | 'NOBODY';
 
@@ -89,8 +89,6 @@ export type SearchType = 'USERS' | 'POSTS' | 'HASHTAGS' | 'CHANNELS';
 export type ServerBudgetKind = 'CONTENT' | 'REPORTS' | 'MEDIA';
 
 export type SetupLinkState = 'VALID' | 'USED' | 'INVALID';
-
-export type SuggestionReason = 'FRIENDS' | 'CHOSEN' | 'POPULAR';
 
 export type SuggestionSource = 'INVITER' | 'FRIENDS' | 'CHOSEN' | 'POPULAR' | 'NEW_MEMBERS';
 
@@ -2011,7 +2009,6 @@ export interface ObjectTypes {
     readonly voteCount?: number | null;
   };
   Post: {
-    readonly ancestors: ReadonlyArray<Source<'Post'>>;
     readonly author: Source<'User'>;
     readonly backfill?: Source<'Backfill'> | null;
     readonly channel?: Source<'Channel'> | null;
@@ -2048,7 +2045,6 @@ export interface ObjectTypes {
     readonly repostedBy: Source<'UserConnection'>;
     readonly sensitive: boolean;
     readonly text: string;
-    readonly thread: ReadonlyArray<Source<'Post'>>;
     readonly threadActivity?: Source<'ThreadActivity'> | null;
     readonly threadId: string;
     readonly threadLocked: boolean;
@@ -2221,7 +2217,6 @@ export interface ObjectTypes {
     readonly postsByExternalId: ReadonlyArray<Source<'Post'> | null>;
     readonly privacy: Source<'Privacy'>;
     readonly publicTimeline: Source<'PostConnection'>;
-    readonly registrationOpen: boolean;
     readonly removedPost?: Source<'RemovedPost'> | null;
     readonly removedPosts: Source<'RemovedPostConnection'>;
     readonly removedTrends: ReadonlyArray<Source<'RemovedTrend'>>;
@@ -2524,7 +2519,6 @@ export interface ObjectTypes {
   };
   Suggestion: {
     readonly followedBy: ReadonlyArray<Source<'User'>>;
-    readonly reason: SuggestionReason;
     readonly source: SuggestionSource;
     readonly user: Source<'User'>;
   };
@@ -3378,10 +3372,6 @@ export interface FieldArguments {
   'Post.repostedBy': {
     readonly first?: number | null;
     readonly after?: string | null;
-  };
-  'Post.thread': {
-    readonly first: number | null;
-    readonly skip: number | null;
   };
   'Post.threadActivity': {
     readonly onlyInChannels: boolean | null;

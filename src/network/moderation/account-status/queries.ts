@@ -20,7 +20,8 @@ export interface OwnReport {
   readonly outcome: 'OPEN' | 'ACTED' | 'DISMISSED' | 'CLOSED';
 }
 
-const isOwnReport = ({ includeChannels }: ChannelChoice) => `reporter_id = $1 ${includeChannels ? '' : `and not ${isChannel('user_id')}`}`;
+const isOwnReport = ({ includeChannels }: ChannelChoice) =>
+  `reporter_id = $1 ${includeChannels === false ? `and not ${isChannel('user_id')}` : ''}`;
 
 /** SQL for the log positions of all notices for user `$1`: record entries about them, and the outcomes of their reports. */
 const notices = (
@@ -30,7 +31,7 @@ const notices = (
 
 export async function readUnreadCount(db: Queryable, userId: UserId, choice: ChannelChoice): Promise<number> {
   const [found] = await db.query<{ count: number }>({
-    name: choice.includeChannels ? 'unread-standing with channels' : 'unread-standing',
+    name: choice.includeChannels === false ? 'unread-standing without channels' : 'unread-standing',
     text: `select count(*)::int from ${notices(choice)} where place > coalesce((select place from starling.standing_marks where user_id = $1), 0)`,
     values: [userId],
   });

@@ -44,7 +44,7 @@ export interface AccountStatus extends ModeratedAccount, ChannelChoice {
 export async function getAccountStatus(context: Context, input: PassInput & ChannelChoice): Promise<AccountStatus> {
   const account = await findAccount(context.services.database, await authenticate(context, input));
   if (account === undefined) throw apiError('UNAUTHENTICATED');
-  return { ...account, isOwn: true, includeChannels: input.includeChannels ?? false };
+  return { ...account, isOwn: true, includeChannels: input.includeChannels ?? true };
 }
 
 export function listNotices({ services }: Context, status: AccountStatus): Promise<RecordEntry[]> {

@@ -12,8 +12,8 @@ import { isChannel } from '../../model/values/channel.ts';
 import { isConcerned, isManaging, managersOfAppeal } from '../channel-cases/concerned.ts';
 import { findAccount } from '../decisions/accounts.ts';
 
-/** Entries about channels have no handle, so they reach only the clients that ask for them. */
 export interface ChannelChoice {
+  /** False leaves out what is about channels. */
   readonly includeChannels?: boolean | null;
 }
 
@@ -71,7 +71,7 @@ export function readRecord(
   count: number,
   { includeChannels }: ChannelChoice = {},
 ): Promise<RecordEntry[]> {
-  const where = `entry.place < $2 ${includeChannels ? '' : 'and users.id is not null'}`;
+  const where = `entry.place < $2 ${includeChannels === false ? 'and users.id is not null' : ''}`;
   return readForStaff(db, viewer, where, after ?? Number.MAX_SAFE_INTEGER, count);
 }
 
@@ -89,7 +89,7 @@ export function readHistory(db: Queryable, user: UserId): Promise<RecordEntry[]>
  * may want to appeal it, but that is not `news` to them.
  */
 export function isNotice({ includeChannels }: ChannelChoice, which: 'all' | 'news'): string {
-  if (!includeChannels) return `entry.user_id = $1 and ${isShownToUser}`;
+  if (includeChannels === false) return `entry.user_id = $1 and ${isShownToUser}`;
   // The decision that appoints a manager precedes their term, in the same commit.
   const firstCommit = `term.place - term.place % ${limits.eventsPerCommitMax}`;
   const since = which === 'all' ? `case when term.ended is null then 0 else ${firstCommit} end` : firstCommit;
@@ -99,7 +99,7 @@ export function isNotice({ includeChannels }: ChannelChoice, which: 'all' | 'new
 }
 
 /** Omits the moderators' names. */
-export async function readNotices(db: Queryable, user: UserId, choice: ChannelChoice = {}): Promise<RecordEntry[]> {
+export async function readNotices(db: Queryable, user: UserId, choice: ChannelChoice): Promise<RecordEntry[]> {
   const entries = await read(db, isNotice(choice, 'all'), [user], limits.pageSizeMax, '$1');
   return entries.map((notice) => ({ ...notice, by: null }));
 }
@@ -134,7 +134,7 @@ export async function readOpenAppeals(
   count: number,
   { includeChannels }: ChannelChoice,
 ): Promise<RecordEntry[]> {
-  const isLeftOut = includeChannels ? `$1 = any(${managersOfAppeal})` : isChannel('appeal.user_id');
+  const isLeftOut = includeChannels === false ? isChannel('appeal.user_id') : `$1 = any(${managersOfAppeal})`;
   const oldest = `select place from ${live}.open_appeals appeal where user_id <> $1 and not ${isLeftOut} order by place limit ${count}`;
   return (await read(db, `entry.place = any(array(${oldest}))`, [viewer], count)).toReversed();
 }

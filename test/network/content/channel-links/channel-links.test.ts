@@ -10,7 +10,6 @@ import type { Member } from '../../../support/moderated-site.ts';
 import { eventually } from '../../../support/wait-for.ts';
 import { channelNotificationsOf, homeOf, useClubSite } from '../channels/club-site.ts';
 import { createLink, linkNoticesOf, useLink } from './links.ts';
-import { everyInclusion } from '../../../../src/network/feeds/notifications/notification.ts';
 import { readNotifications } from '../../../../src/network/feeds/notifications/queries.ts';
 
 const { site, join, openClub } = useClubSite();
@@ -71,13 +70,11 @@ test.each(['INVITATION', 'OPEN'] as const)(
 test('a link’s creator is told who joins a private channel, even if they leave or block the creator', async () => {
   const { id, code, manager, ann, outsider, act, read, setRole } = await openWithLink();
   await setRole(ann, 'MANAGER');
-  const live = manager.listen(`notifications(includeModeration: true, since: "${await startOf(manager)}") { node { kind } }`);
-  const before = await channelNotificationsOf(manager);
+  const live = manager.listen(`notifications(since: "${await startOf(manager)}") { node { kind } }`);
   await useLink(outsider, code);
   await eventually(() => live.entries.length === 1, 'the notification arrives');
   await act(outsider, 'leaveChannel');
   expect([await linkNoticesOf(manager), await linkNoticesOf(ann)]).toEqual([[outsider.handle], []]);
-  expect(await channelNotificationsOf(manager), 'what a released client gets').toEqual(before);
   expect(await outsider.act('block', `handle: "${manager.handle}"`)).toBe('ok');
   expect(await linkNoticesOf(manager)).toEqual([manager.handle]);
   expect(await read(manager, 'id links { usedBy }')).toEqual({ id, links: [{ usedBy: [outsider.handle] }] });
@@ -166,8 +163,8 @@ test('those who were shut out do not learn the new name of an unlisted channel',
   const seenBy = async (user: Member) =>
     JSON.stringify(
       await user.ask(
-        `{ channelLink(code: "${code}") { name } notifications(includeChannels: true) { edges { node { kind channel { name } } } }
-          ownChannelPosts { edges { node { channel { name } } } } standing(includeChannels: true) { reports { channel { name } } } }`,
+        `{ channelLink(code: "${code}") { name } notifications { edges { node { kind channel { name } } } }
+          ownChannelPosts { edges { node { channel { name } } } } standing { reports { channel { name } } } }`,
       ),
     );
   await act(manager, 'updateChannel', 'access: INVITATION');
@@ -183,7 +180,7 @@ test('those who were shut out do not learn the new name of an unlisted channel',
   const { database, logId } = site.system.services;
   const { idOf } = directWrites(site.system.node);
   for (const { handle } of [ben, outsider]) {
-    const { rows } = await readNotifications(database, logId, idOf(handle), { take: 'first', count: 1 }, everyInclusion);
+    const { rows } = await readNotifications(database, logId, idOf(handle), { take: 'first', count: 1 });
     expect(rows, 'what a push message or a digest is made from').toMatchObject([{ channel: { name: '…' } }]);
   }
   expect(await seenBy(await join())).toContain('Hideout');

@@ -87,7 +87,7 @@ test('the owner sees what a manager did, and takes it all back, which notifies o
   const results = await revert({ more: `${admissions} commandId: "once"` });
   expect(results).toMatchObject({ 'ROLE REVERTED': 3, 'POST REVERTED': 1, 'LOCK REVERTED': 1, 'PICTURE REVERTED': 1 });
   expect([await read(ben, state), await page(cy), await roleOf(outsider)]).toEqual([before, ['Agenda', 'Rules'], 'NONE']);
-  expect(known).toEqual(expect.arrayContaining(await notifications()));
+  expect((await notifications()).filter((each) => !known.includes(each))).toEqual([`POST_RESTORED ${ben.handle}`]);
   expect(await ben.ask('{ unreadNotifications(kinds: [POST_RESTORED]) }')).toEqual({ unreadNotifications: 1 });
   expect(await log(manager, 'first: 2', 'action revert { skipped }')).toEqual([
     { action: 'ACTIONS_REVERTED', revert: { skipped: 0 } },

@@ -48,6 +48,6 @@ export async function notificationsOf(user: Member): Promise<string[]> {
 
 /** Each as its kind and its actor's handle, newest first. */
 export async function channelNotificationsOf(user: Member): Promise<string[]> {
-  const { notifications } = await user.ask('{ notifications(includeChannels: true) { edges { node { kind actor { handle } } } } }');
+  const { notifications } = await user.ask('{ notifications { edges { node { kind actor { handle } } } } }');
   return notifications.edges.map(({ node }: { node: { kind: string; actor: { handle: string } } }) => `${node.kind} ${node.actor.handle}`);
 }

@@ -21,12 +21,12 @@ test('a post reaches the members and nobody else, and its replies and edits stay
   await ann.act('editPost', `id: "${first.id}" text: "Plan @${outsider.handle} #plan"`);
 
   expect([first.visibility, await postAs(manager, reply.id, 'visibility channel { id }')]).toEqual([
-    'FOLLOWERS',
-    { visibility: 'FOLLOWERS', channel: { id } },
+    'CHANNEL',
+    { visibility: 'CHANNEL', channel: { id } },
   ]);
   expect([await page(manager), await homeOf(manager)]).toEqual([
     ['Agreed', `Plan @${outsider.handle} #plan`],
-    [`Plan @${outsider.handle} #plan`],
+    ['Agreed', `Plan @${outsider.handle} #plan`],
   ]);
   expect([await page(outsider), await homeOf(outsider), await postAs(outsider, first.id), await notificationsOf(outsider)]).toEqual([
     [],
@@ -51,7 +51,7 @@ test('an open channel can be read by everyone, but written only by members, and 
   await ann.act('editPost', `id: "${first.id}" text: "Hello all"`);
   expect(await postAs(outsider, first.id, 'text visibility channel { id }')).toEqual({
     text: 'Hello all',
-    visibility: 'UNLISTED',
+    visibility: 'CHANNEL',
     channel: { id },
   });
   await expect(post(outsider, 'Me too')).rejects.toThrow('not-a-channel-member');
@@ -229,6 +229,6 @@ test('a scheduled post goes to its channel, unless its author has been removed',
   while ((await publisher.publishDue(at)) === 0);
   expect([await page(manager), await ben.ask('{ scheduledPosts { visibility channel { id } failure { code } } }')]).toEqual([
     [`By ${ann.handle}`],
-    { scheduledPosts: [{ visibility: 'FOLLOWERS', channel: { id }, failure: { code: 'not-a-channel-member' } }] },
+    { scheduledPosts: [{ visibility: 'CHANNEL', channel: { id }, failure: { code: 'not-a-channel-member' } }] },
   ]);
 });

@@ -60,7 +60,7 @@ test('a restored post is back at its place with all that belongs to it, and noti
     image: (await download(post.media[0]!.url)).status,
     lists: await reader.ask(`{ homeTimeline ${list} publicTimeline ${list} hashtagTimeline(tag: "heron") ${list} notifications ${list}
       search(type: POSTS, text: "heron") { edges { node { ... on Post { id } } } } user(handle: "${author.handle}") { postCount } }`),
-    notified: [await notificationsOf(fan), await notificationsOf(author)],
+    notified: [await notificationsOf(fan), (await notificationsOf(author)).filter((kind) => kind !== 'POST_RESTORED')],
   });
   const before = await observe();
   expect(before).toMatchObject({ post: { likeCount: 1, replyCount: 1 }, parent: { replyCount: 1, quoteCount: 1 }, image: 200 });

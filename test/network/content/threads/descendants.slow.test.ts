@@ -2,6 +2,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { limits } from '../../../../src/config/limits.ts';
 import { userIdOf, userStreamOf } from '../../../../src/events/ids.ts';
 import type { UserEvent } from '../../../../src/events/event-types.ts';
+import { readVisibleDescendantIds } from '../../../../src/network/content/threads/descendants.ts';
 import { newPostId, type PostId } from '../../../../src/network/model/values/post-id.ts';
 import type { Handle } from '../../../../src/platform/handle.ts';
 import { seededRandom } from '../../../../src/platform/random.ts';
@@ -44,6 +45,8 @@ const read = async (post: string, field: string): Promise<PostId[]> =>
   (await reader.ask(`{ post(id: "${post}") { page: ${field} { id } } }`)).post.page.map(({ id }: { id: PostId }) => id);
 const lines = (post: string, first: number, after?: string) =>
   read(post, `linesBelow(first: ${first}, after: ${JSON.stringify(after ?? null)})`);
+/** The list that Mastodon apps and public pages get. */
+const visible = (post: PostId, count: number) => readVisibleDescendantIds(system.services.database, { viewer: null, post, count });
 
 test.each([1, 2, 3])('every page of random tree %i is a slice of its depth-first order', async (seed) => {
   const random = seededRandom(seed);
@@ -68,14 +71,13 @@ test.each([1, 2, 3])('every page of random tree %i is a slice of its depth-first
       if (start === 0) await expect(lines(post, 2, after)).rejects.toThrow('a reply below this post');
       else expect(await lines(post, 2, after)).toEqual(expected.slice(start, start + 2));
     }
-    for (const skip of [0, 3, 6, 2 ** 31 - 1])
-      expect(await read(post, `thread(first: 4, skip: ${skip})`)).toEqual(postsBelow(at).slice(skip, skip + 4));
+    for (const count of [4, 100]) expect(await visible(post, count)).toEqual(postsBelow(at).slice(0, count));
   }
 });
 
 test('imported replies that form a cycle are listed once', async () => {
   const [a, b, c, outside] = await writeTree([2, 0, 1, -1]);
-  expect([await lines(a!, 9), await read(a!, 'thread'), await lines(a!, 9, b)]).toEqual([[b, c], [b, c], [c]]);
+  expect([await lines(a!, 9), await visible(a!, 9), await lines(a!, 9, b)]).toEqual([[b, c], [b, c], [c]]);
   await expect(lines(outside!, 9, b)).rejects.toThrow('a reply below this post');
 });
 
@@ -90,7 +92,7 @@ test.each<[string, (at: number) => number]>([
   const pages: ((ids: PostId[]) => Promise<unknown>)[] = [
     (ids) => lines(ids[0]!, 20),
     (ids) => lines(ids[0]!, 20, ids[ids.length * 0.75]),
-    (ids) => read(ids[0]!, 'thread(first: 20)'),
+    (ids) => visible(ids[0]!, 20),
   ];
   for (const page of pages) {
     const small = await measureDatabaseCost(system, () => page(trees[0]!));

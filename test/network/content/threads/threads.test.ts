@@ -248,7 +248,7 @@ test('the posts of a limited account reach only its followers', async () => {
       `homeTimeline(${range}) ${page}`,
       ...[loud, fan].map(({ handle }) => `user(handle: "${handle}") { posts(${range}) ${page} }`),
     ]),
-    ...[`replies ${page}`, 'thread { text }', `linesBelow ${line}`].map((field) => `post(id: "${root}") { ${field} }`),
+    ...[`replies ${page}`, `linesBelow ${line}`].map((field) => `post(id: "${root}") { ${field} }`),
     `post(id: "${id}") { text }`,
   ];
   const lists = [`publicTimeline ${page}`, `hashtagTimeline(tag: "din") ${page}`];

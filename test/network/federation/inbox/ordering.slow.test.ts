@@ -6,7 +6,7 @@ import { findRemoteObjects } from '../../../../src/network/federation/stores/obj
 import { publicCollection } from '../../../../src/network/federation/protocol/document.ts';
 import { verifySystem } from '../../../../src/operations/verify/verify-system.ts';
 import { seededRandom } from '../../../../src/platform/random.ts';
-import { homePosts, messageTexts, readPost, relatedHandles, repliesTo } from '../../../support/federation/reads.ts';
+import { homePosts, messageTexts, readPost, relatedHandles, repliesTo, threadTexts } from '../../../support/federation/reads.ts';
 import type { Json, ScriptedUser } from '../../../support/federation/scripted-peer.ts';
 import { useScriptedSite } from '../../../support/federation/scripted-site.ts';
 import { quietOperation } from '../../../support/moderated-site.ts';
@@ -85,8 +85,7 @@ test.for(seedsToRun(6))('duplicates, reordering and concurrency give the same re
 
 describe('threads', () => {
   const [author, stranger] = [peer.user('author'), other.user('stranger')];
-  const ancestorsOf = async (note: Json): Promise<string[]> =>
-    (await readPost(ben, (await idOf(note))!, 'ancestors { text }'))['ancestors'].map(({ text }: Json) => text);
+  const ancestorsOf = async (note: Json): Promise<string[]> => threadTexts(ben, (await idOf(note))!, 'linesAbove');
   async function publish(note: Json): Promise<Json> {
     await author.send(system, 'Create', note);
     await system.settled();
@@ -107,9 +106,9 @@ describe('threads', () => {
     const reply = await publish(author.note('Early', { inReplyTo: parent['id'] }));
     await publish(parent);
     expect(await ancestorsOf(reply)).toEqual(['Late']);
-    expect(await readPost(ben, (await idOf(parent))!, 'replyCount thread { text }')).toEqual({
+    expect(await readPost(ben, (await idOf(parent))!, 'replyCount linesBelow { post { text } }')).toEqual({
       replyCount: 1,
-      thread: [{ text: 'Early' }],
+      linesBelow: [{ post: { text: 'Early' } }],
     });
   });
 
@@ -135,7 +134,7 @@ describe('threads', () => {
     const first = author.note('First');
     first['inReplyTo'] = author.note('Second', { inReplyTo: first['id'] })['id'];
     expect((await ancestorsOf(await publish(first))).length).toBeLessThan(2);
-    expect((await readPost(ben, (await idOf(first))!, 'thread { id }'))['thread'].length).toBeLessThan(2);
+    expect((await threadTexts(ben, (await idOf(first))!)).length).toBeLessThan(2);
   });
 
   test('a forwarded Delete is not lost while the post is being fetched', async () => {

@@ -67,13 +67,13 @@ test('a post is unread on every device until one of them reads it', { tags: 'jou
   expect([await mark(ann, one), await activity(ann)]).toEqual(['ok', [0, 'two']]);
 });
 
-test('own posts, replies and deleted posts are not unread, but a reply is activity', async () => {
+test('own posts and deleted posts are not unread, but a reply is', async () => {
   const { manager, ann, ben, post, activity, act } = await open();
   const own = await post(ann, 'own');
   await manager.post('reply', { inReplyTo: own.id });
   const deleted = await post(ben, 'deleted');
   await ben.act('deletePost', `id: "${deleted.id}"`);
-  expect(await activity(ann)).toEqual([0, 'reply']);
+  expect(await activity(ann)).toEqual([1, 'reply']);
   await act(ben, 'setChannelOptions', 'hideFromHome: true');
   expect(await activity(ben)).toEqual([1, 'reply']);
 });

@@ -28,7 +28,7 @@ async function open(access: Parameters<typeof openClub>[0] = 'INVITATION') {
   /** Each thread as the text of its first post, with `*` if that is unread, and its number of unread replies. */
   async function unread(user: Member): Promise<string[]> {
     await site.system.caughtUp();
-    const fields = 'unreadCount(includeReplies: true) unreadThreads { firstPost { text } isUnread unreadReplyIds }';
+    const fields = 'unreadCount unreadThreads { firstPost { text } isUnread unreadReplyIds }';
     const { unreadCount, unreadThreads } = (await club.read(user, `viewerActivity { ${fields} }`)).viewerActivity;
     expect(unreadThreads).toHaveLength(unreadCount);
     return unreadThreads.map((each: UnreadThread) => `${each.firstPost?.text}${each.isUnread ? '*' : ''} ${each.unreadReplyIds.length}`);
@@ -45,7 +45,7 @@ test('a reply at any depth marks its thread for every member, until they read th
   const vote = await reply(manager, 'We vote tonight', first);
   const last = await reply(ben, 'last', old);
   expect(await unread(ann)).toEqual(['old 3']);
-  expect((await read(ann, 'viewerActivity { unreadCount }')).viewerActivity.unreadCount).toBe(0);
+  expect((await read(ann, 'viewerActivity { unreadCount(includeReplies: false) }')).viewerActivity.unreadCount).toBe(0);
 
   await markRead(ann, last, first);
   const expected = { replyCount: 3, isUnread: false, unreadReplyIds: [vote.id], firstUnreadReply: { text: 'We vote tonight' } };

@@ -13,7 +13,7 @@ const { site, openClub } = useClubSite({ ...smtp.settings, rates: 'off' });
 
 const addressOf = ({ handle }: Member) => `${handle}@example.org`;
 
-async function subscribe(user: Member, input = 'includeChannels: true'): Promise<void> {
+async function subscribe(user: Member, input = ''): Promise<void> {
   await smtp.addConfirmedAddress(site.system.urls[0], user.token, addressOf(user), 'en');
   expect(await user.act('setEmailDigests', `enabled: true ${input}`)).toBe('ok');
 }
@@ -27,11 +27,11 @@ async function deliver(user: Member): Promise<ReceivedMail[]> {
 
 const quotesIn = (mails: readonly ReceivedMail[]) => mails.map(({ text }) => text.match(/(?<=^> ).*/gm));
 
-test('emails each unread thread once, to the members who asked for it', async () => {
+test('emails each unread thread once, except to the members who left channels out', async () => {
   const { manager, ann, ben, post } = await openClub('INVITATION');
   await post(manager, 'before she asked');
   await subscribe(ann);
-  await subscribe(ben, '');
+  await subscribe(ben, 'includeChannels: false');
   const thread = await post(manager, 'one');
   await queueDigests(site.system);
   await manager.post('a reply', { inReplyTo: thread.id });
@@ -54,7 +54,7 @@ test('emails the unread replies of a thread in order, and one reply to a member 
   const { manager, ann, ben, post } = await openClub('INVITATION');
   const thread = await post(ben, 'agenda');
   await subscribe(ann);
-  await subscribe(ben, '');
+  await subscribe(ben, 'includeChannels: false');
   const read = await manager.post('read', { inReplyTo: thread.id });
   await ann.act('like', `id: "${read.id}"`);
   for (const text of ['We vote tonight', 'two', 'three', 'four', 'five']) await manager.post(text, { inReplyTo: thread.id });
@@ -103,7 +103,7 @@ test('emails open requests and invitations, and their answers, but not a strange
   const { manager, ann, ben, outsider, setRole, act } = await openClub('APPROVAL');
   for (const user of [ann, ben]) await act(user, 'leaveChannel');
   await ann.act('follow', `handle: "${manager.handle}"`);
-  for (const user of [manager, ann, ben, outsider]) await subscribe(user, '');
+  for (const user of [manager, ann, ben, outsider]) await subscribe(user, 'includeChannels: false');
   for (const user of [ann, ben]) await setRole(user, 'INVITED');
   await act(outsider, 'joinChannel');
   const textsTo = async (user: Member) => (await deliver(user)).map(({ text }) => text);

@@ -5,7 +5,7 @@ import { startPushService } from '../../../support/push-service.ts';
 import { serverKey } from '../../../support/server-api.ts';
 import { userClient } from '../../../support/user-client.ts';
 import { eventually } from '../../../support/wait-for.ts';
-import { channelNotificationsOf, notificationsOf, useClubSite } from '../../content/channels/club-site.ts';
+import { channelNotificationsOf, useClubSite } from '../../content/channels/club-site.ts';
 
 const pushService = await startPushService();
 afterAll(() => pushService.close());
@@ -13,7 +13,7 @@ const { site, join, openClub } = useClubSite({ serverKeys: serverKey, pushServic
 
 async function subscribeDevice(user: Member, channels: boolean) {
   const device = pushService.newDevice((await user.ask('{ webPushKey }')).webPushKey);
-  const input = { ...device.subscription, mentions: true, answers: true, ...(channels && { channels }) };
+  const input = { ...device.subscription, mentions: true, answers: true, ...(!channels && { channels }) };
   await user.ask('mutation ($input: WebPushInput!) { subscribeWebPush(input: $input) { __typename } }', { input });
   /** Ends with a mention, which arrives after everything else. */
   return async (from: Member): Promise<string[]> => {
@@ -26,25 +26,25 @@ async function subscribeDevice(user: Member, channels: boolean) {
 async function watchFeed() {
   const [url] = site.system.urls;
   const { next } = await readNotificationPage(url, 'after=now');
-  return async (query = '&includeChannels=true') => (await readNotificationPage(url, `after=${next}${query}`)).notifications;
+  return async (query = '') => (await readNotificationPage(url, `after=${next}${query}`)).notifications;
 }
 
-test('an invitation and its answer notify through every path, but only the clients that ask', async () => {
+test('an invitation and its answer notify through every path, unless a client leaves them out', async () => {
   const { id, manager, ann, outsider, setRole, act } = await openClub('INVITATION');
   await outsider.act('follow', `handle: "${manager.handle}"`);
   const [readFeed, readPushes] = [await watchFeed(), await subscribeDevice(outsider, true)];
   const { position } = (await outsider.ask('{ notifications { pageInfo { position } } }')).notifications.pageInfo;
   const listen = (more: string) =>
     outsider.listen<object>(`notifications(since: "${position}" ${more}) { node { kind channel { name } } }`);
-  const [older, newer] = [listen(''), listen('includeChannels: true')];
+  const [older, newer] = [listen('includeChannels: false'), listen('')];
   await Promise.all([older.connected, newer.connected]);
 
   await setRole(outsider, 'INVITED');
-  expect(await outsider.ask('{ unreadNotifications all: unreadNotifications(includeChannels: true) }')).toEqual({
+  expect(await outsider.ask('{ unreadNotifications(includeChannels: false) all: unreadNotifications }')).toEqual({
     unreadNotifications: 0,
     all: 1,
   });
-  expect([await notificationsOf(outsider), await readFeed('')]).toEqual([[], []]);
+  expect(await readFeed('&includeChannels=false')).toEqual([]);
   expect(await outsider.app.get('notifications')).toEqual([]);
   expect(await readFeed()).toMatchObject([{ kind: 'CHANNEL_INVITATION', actor: { name: manager.handle }, channel: { id } }]);
   expect(await readPushes(ann)).toEqual([`${manager.handle} invited you to The <Committee>`]);
@@ -72,7 +72,7 @@ test('an invitation from a stranger is listed, but alerts no device', async () =
 
 test('withdrawing and repeating an invitation notifies once, and counts toward the limit for unanswered messages', async () => {
   const { outsider, setRole } = await openClub('INVITATION');
-  const listed = async () => (await outsider.ask('{ notifications(includeChannels: true) { edges { cursor } } }')).notifications.edges;
+  const listed = async () => (await outsider.ask('{ notifications { edges { cursor } } }')).notifications.edges;
   await setRole(outsider, 'INVITED');
   const first = await listed();
   const outcomes = [];
@@ -94,7 +94,7 @@ test('a request notifies every manager once, and its answer names none of them',
   const [asking, unasked] = [await subscribeDevice(ann, true), await subscribeDevice(manager, false)];
   const newest = async (user: Member) => (await channelNotificationsOf(user))[0];
   const [readFeed, request] = [await watchFeed(), `CHANNEL_REQUEST ${outsider.handle}`];
-  const live = ann.listen<object>('notifications(includeChannels: true) { node { kind } }');
+  const live = ann.listen<object>('notifications { node { kind } }');
   await live.connected;
   await act(outsider, 'joinChannel');
   expect([await newest(manager), await newest(ann), await newest(ben)]).toEqual([request, request, undefined]);
@@ -135,9 +135,7 @@ test('the author of a removed post is told why, even if they block the manager a
   ] as const)
     await remove(id, reason);
   await setRole(ann, 'BANNED');
-  const { notifications } = await ann.ask(
-    '{ notifications(includeChannels: true) { edges { node { kind channel { name } removal { reason postedAt } } } } }',
-  );
+  const { notifications } = await ann.ask('{ notifications { edges { node { kind channel { name } removal { reason postedAt } } } } }');
   expect(notifications.edges).toEqual(
     [null, 'No <ads>'].map((reason) => ({
       node: {
@@ -154,15 +152,18 @@ test('the author of a removed post is told why, even if they block the manager a
 });
 
 async function moderationNoticesOf(user: Member) {
-  const { notifications } = await user.ask(
-    '{ notifications(includeModeration: true) { edges { node { kind post { text } channel { name } } } } }',
-  );
+  const { notifications } = await user.ask('{ notifications { edges { node { kind post { text } channel { name } } } } }');
   return notifications.edges.map(({ node }: { node: object }) => node);
+}
+
+async function expectToBeLeftOut(user: Member, readFeed: (query: string) => Promise<unknown>): Promise<void> {
+  const { notifications } = await user.ask('{ notifications(includeModeration: false) { edges { cursor } } }');
+  expect([notifications.edges, await readFeed('&includeModeration=false')]).toEqual([[], []]);
 }
 
 const restored = (text: string) => ({ kind: 'POST_RESTORED', post: { text }, channel: null });
 
-test('a restoration replaces the notification of the removal for clients that ask, and a series alerts once', async () => {
+test('a restoration replaces the notification of the removal, and a series alerts once', async () => {
   const { manager, ann, ben, post } = await openClub('INVITATION');
   const server = userClient(site.system.urls[0], 'server', serverKey);
   const [first, second, outside] = [await post(ann, 'One'), await post(ann, 'Two'), await ann.post('Three')].map(({ id }) => id);
@@ -177,8 +178,8 @@ test('a restoration replaces the notification of the removal for clients that as
   const [readFeed, readPushes] = [await watchFeed(), await subscribeDevice(ann, true)];
   await actOnAll('restorePost');
   expect(await moderationNoticesOf(ann)).toEqual(['Three', 'Two', 'One'].map(restored));
-  expect([await channelNotificationsOf(ann), await readFeed()]).toEqual([[], []]);
-  expect(await readFeed('&includeModeration=true')).toMatchObject([{ kind: 'POST_RESTORED', postId: first }]);
+  await expectToBeLeftOut(ann, readFeed);
+  expect(await readFeed()).toMatchObject([{ kind: 'POST_RESTORED', postId: first }]);
   expect((await readPushes(ben)).filter((title) => !title.includes('removed'))).toEqual(['Your post was restored']);
 
   await manager.act('removePost', `id: "${first}"`);
@@ -193,8 +194,8 @@ test('a new owner is notified', async () => {
   const [readFeed, readPushes] = [await watchFeed(), await subscribeDevice(ann, true)];
   await act(manager, 'transferChannel', `user: "${ann.handle}"`);
   expect(await moderationNoticesOf(ann)).toEqual([{ kind: 'OWNERSHIP_TRANSFERRED', post: null, channel: { name: 'The <Committee>' } }]);
-  expect([await channelNotificationsOf(ann), await readFeed()]).toEqual([[], []]);
-  expect(await readFeed('&includeModeration=true')).toMatchObject([{ kind: 'OWNERSHIP_TRANSFERRED' }]);
+  await expectToBeLeftOut(ann, readFeed);
+  expect(await readFeed()).toMatchObject([{ kind: 'OWNERSHIP_TRANSFERRED' }]);
   expect(await readPushes(ben)).toEqual([expect.stringContaining('You are now the owner of')]);
   await act(ann, 'transferChannel', `user: "${manager.handle}"`);
   expect(await moderationNoticesOf(ann)).toMatchObject([{ kind: 'MENTION' }]);

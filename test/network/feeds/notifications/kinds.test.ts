@@ -42,7 +42,7 @@ test('the list and the count have exactly the named kinds', async () => {
   await expectUnread(author, 'kinds: [RECORD], only: STRANGERS', ['RECORD']);
   await expectUnread(author, 'kinds: [RECORD, LIKE], only: MENTIONS', []);
   await expectUnread(author, 'kinds: []', []);
-  await expectUnread(author, 'kinds: null', ['REPOST', 'LIKE', 'FOLLOW']);
+  await expectUnread(author, 'kinds: null', ['REPOST', 'LIKE', 'RECORD', 'FOLLOW']);
 });
 
 test('pages ignore the other kinds on both sides', async () => {
@@ -113,7 +113,7 @@ test('on request, the records of one collection about one post form a group, whi
   await react('other collection', { collection: 'awards' });
   await react('other post', { postId: (await author.post('Bread')).id });
   await react('no post', { postId: null });
-  const rows = await list(author, 'kinds: [RECORD]', 'plain: group group(includeRecords: true)');
+  const rows = await list(author, 'kinds: [RECORD]', 'plain: group(includeRecords: false) group');
   expect(rows.filter(({ plain }) => plain !== null)).toEqual([]);
   const groups = rows.map(({ group }) => group);
   expect(groups.map((group) => group && groups.indexOf(group))).toEqual([null, 1, 2, 3, 3, 3]);

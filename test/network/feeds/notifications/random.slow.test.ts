@@ -4,13 +4,7 @@ import { positionParameter, unpackPosition } from '../../../../src/events/positi
 import { startOfLog } from '../../../../src/gateway/connections.ts';
 import type { NotificationFilter } from '../../../../src/network/feeds/notifications/filter.ts';
 import { groupOf } from '../../../../src/network/feeds/notifications/group.ts';
-import {
-  everyInclusion,
-  isCommonKind,
-  isUnread,
-  selectedKinds,
-  type NotificationRow,
-} from '../../../../src/network/feeds/notifications/notification.ts';
+import { isUnread, selectedKinds, type NotificationRow } from '../../../../src/network/feeds/notifications/notification.ts';
 import { countNotifications, findNotifications, readNotifications } from '../../../../src/network/feeds/notifications/queries.ts';
 import { findRules } from '../../../../src/network/graph/filters/queries.ts';
 import type { Queryable } from '../../../../src/projections/postgres/database.ts';
@@ -26,7 +20,7 @@ import { eventually } from '../../../support/wait-for.ts';
 import { isDeletionInProgress } from '../../../../src/network/feeds/timelines/hydration/queries.ts';
 import { randomActions } from './random-actions.ts';
 
-const ungrouped = { ...everyInclusion, groupThreads: false };
+const ungrouped = { groupThreads: false };
 const operations = Number(process.env['STARLING_OPERATIONS'] ?? 700);
 const operationsPerCheck = 100;
 const allKinds = selectedKinds(ungrouped);
@@ -98,7 +92,7 @@ async function checkLists(recipient: UserId): Promise<readonly NotificationRow[]
   const cases: readonly (readonly [NotificationFilter, readonly NotificationRow[]])[] = [
     [ungrouped, ordinary],
     [{ ...everything, kinds }, all.filter(({ kind }) => kinds.includes(kind))],
-    [{ includesStrangers: true, actorId: actor.id }, all.filter((row) => row.actor.id === actor.id && isCommonKind(row.kind))],
+    [{ includesStrangers: true, actorId: actor.id }, all.filter((row) => row.actor.id === actor.id)],
     [
       { ...everything, except: [{ position }, ...groups.map((group) => ({ group }))] },
       all.filter((row) => row.position !== position && !groups.includes(groupOf(row, ungrouped)!)),
@@ -123,7 +117,7 @@ async function checkLists(recipient: UserId): Promise<readonly NotificationRow[]
 /** Compares the list that has `THREAD` with the notifications of single replies. Returns the number of its threads. */
 async function checkThreads(recipient: UserId): Promise<number> {
   const { database, logId } = site.system.services;
-  const read = (range: PageRange) => readNotifications(database, logId, recipient, range, everyInclusion);
+  const read = (range: PageRange) => readNotifications(database, logId, recipient, range, { groupThreads: true });
   const { rows } = await read({ take: 'first', count: 10_000 });
   expect(new Set(rows.map(({ position }) => positionParameter(position))).size, 'one notification per position').toBe(rows.length);
   for (const take of ['first', 'last'] as const) expect(await readInPages(read, take, oneOf([2, 5, 20]))).toEqual(rows);
@@ -143,7 +137,7 @@ async function checkThreads(recipient: UserId): Promise<number> {
     if (listed.has(thread) || ofThread.at(-1)?.thread)
       expect(listed.get(thread)).toBe(ofThread.findLast((single) => single!.thread)?.postId);
   }
-  const count = await countNotifications(database, recipient, { upTo: startOfLog(logId), singles: [] }, 10_000, everyInclusion);
+  const count = await countNotifications(database, recipient, { upTo: startOfLog(logId), singles: [] }, 10_000, { groupThreads: true });
   expect(count).toBe(rows.filter((row) => isUnread(row)).length);
   return listed.size;
 }

@@ -20,16 +20,16 @@ const [create, remove] = [change('extCreate'), change('extDelete')];
 
 async function listed(user: Customer, fields = 'id'): Promise<{ id: string }[]> {
   await product.system.caughtUp();
-  const { notifications } = await user.ask(`{ notifications(includeRecords: true) { edges { node { ${fields} } } } }`);
+  const { notifications } = await user.ask(`{ notifications { edges { node { ${fields} } } } }`);
   return notifications.edges.map(({ node }: { node: object }) => node);
 }
 
-test('a record notifies only the clients that ask for it', async () => {
+test('a record notifies every client that does not leave records out, except Mastodon apps', async () => {
   const [ann, ben] = await pair();
   const { id: postId } = await ben.post('A run');
   const [older, newer] = [
+    ben.listen<object>('notifications(includeRecords: false) { node { kind } }'),
     ben.listen<object>('notifications { node { kind } }'),
-    ben.listen<object>('notifications(includeRecords: true) { node { kind } }'),
   ];
   await eventually(
     async () =>
@@ -46,7 +46,9 @@ test('a record notifies only the clients that ask for it', async () => {
   ]);
   expect(await readFeed()).toMatchObject([{ kind: 'RECORD', externalId: ben.externalId, postId, record }]);
   expect(
-    await ben.ask('{ notifications { edges { cursor } } unreadNotifications all: unreadNotifications(includeRecords: true) }'),
+    await ben.ask(
+      '{ notifications(includeRecords: false) { edges { cursor } } unreadNotifications(includeRecords: false) all: unreadNotifications }',
+    ),
   ).toEqual({
     notifications: { edges: [] },
     unreadNotifications: 0,
@@ -107,7 +109,7 @@ test("marking one notification as read reaches the user's other devices, on any 
   const [ann, ben] = await pair();
   for (const key of ['1', '2', '3']) await create(ann, { key, notify: ben.id });
   const [, middle] = await listed(ben);
-  const device = ben.listen<object>('readNotifications { ids unread(includeRecords: true) }');
+  const device = ben.listen<object>('readNotifications { ids unread }');
   const expectEvent = async (count: number, state: object) =>
     expect(await eventually(() => device.entries[count - 1], 'the event arrives')).toEqual(state);
   const mark = (user: Customer, id: string) =>
@@ -118,7 +120,7 @@ test("marking one notification as read reaches the user's other devices, on any 
   await expectEvent(2, { ids: [middle!.id], unread: 2 });
   expect(await listed(ben, 'isNew')).toEqual([true, false, true].map((isNew) => ({ isNew })));
 
-  const { notifications } = await ben.ask('{ notifications(includeRecords: true) { edges { cursor } } }');
+  const { notifications } = await ben.ask('{ notifications { edges { cursor } } }');
   await ben.ask(`mutation { markNotificationsRead(upTo: "${notifications.edges[1].cursor}") { __typename } }`);
   await expectEvent(3, { ids: [], unread: 1 });
   await expect(mark(ben, 'nonsense')).rejects.toThrow('must be the id of a notification');

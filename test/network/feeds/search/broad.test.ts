@@ -8,7 +8,7 @@ const { site, join } = useModeratedSite();
 async function find(user: Member, text: string, type = 'POSTS', broad = true): Promise<string[]> {
   await site.system.caughtUp();
   const { search } = await user.ask(
-    `query ($text: String!) { search(text: $text, type: ${type}, broad: ${broad}) { edges { node { ... on Post { text } ... on User { handle } } } } }`,
+    `query ($text: String!) { search(text: $text, type: ${type}, broad: ${broad}, wordForms: false) { edges { node { ... on Post { text } ... on User { handle } } } } }`,
     { text },
   );
   return search.edges.map(({ node }: { node: { text?: string; handle?: string } }) => node.text ?? node.handle);

@@ -18,10 +18,10 @@ const found = '{ edges { cursor node { ... on Post { text } } } pageInfo { hasNe
 
 const searchPage = async (user: Reader, text: string, more: string) =>
   (await user.ask(`{ search(type: POSTS, text: "${text}", ${more}) ${found} }`)).search;
-const search = async (user: Reader, text: string, more = 'includeChannels: true') => textsOf(await searchPage(user, text, more));
+const search = async (user: Reader, text: string, more = '') => textsOf(await searchPage(user, text, more));
 const tagPage = async (user: Reader, tag: string, more: string) =>
   (await user.ask(`{ hashtagTimeline(tag: "${tag}", ${more}) ${found} }`)).hashtagTimeline;
-const tagged = async (user: Reader, tag: string, more = 'includeChannels: true') => textsOf(await tagPage(user, tag, more));
+const tagged = async (user: Reader, tag: string, more = '') => textsOf(await tagPage(user, tag, more));
 
 /** What a search of the site, a search of the channel and the hashtag's timeline find. They must agree. */
 async function findEverywhere(user: Reader, word: string, channelId: string): Promise<string[]> {
@@ -30,7 +30,7 @@ async function findEverywhere(user: Reader, word: string, channelId: string): Pr
   return texts;
 }
 
-test('search and hashtag timelines include the channels that the viewer can read, if the client asks', async () => {
+test('search and hashtag timelines include the channels that the viewer can read', async () => {
   const [open, closed] = [await openClub('OPEN'), await openClub('INVITATION')];
   const { ann, ben, outsider } = closed;
   const first = await closed.post(ann, '1 #logbook');
@@ -42,7 +42,7 @@ test('search and hashtag timelines include the channels that the viewer can read
   for (const find of [search, tagged]) {
     expect(await find(ben, 'logbook')).toEqual(numbered(4, 3, 2, 1));
     for (const reader of [outsider, site.root, visitor()]) expect(await find(reader, 'logbook')).toEqual(numbered(3, 2));
-    expect(await find(ben, 'logbook', 'first: 10')).toEqual(numbered(2));
+    expect(await find(ben, 'logbook', 'includeChannels: false')).toEqual(numbered(2));
   }
   expect(await search(ben, 'logbook', `channel: "${closed.id}"`)).toEqual(numbered(4, 1));
   expect(await search(ben, 'logbook', `channel: "${open.id}"`)).toEqual(numbered(3));
@@ -76,14 +76,14 @@ test('pages merge public posts and several channels in order, past hidden posts'
   for (const read of [searchPage, tagPage]) {
     const texts: string[] = [];
     for (let after = '', hasMore = true; hasMore;) {
-      const page = await read(reader, 'oar', `includeChannels: true first: 2 ${after}`);
+      const page = await read(reader, 'oar', `first: 2 ${after}`);
       expect(page.pageInfo.hasPreviousPage).toBe(after !== '');
       texts.push(...textsOf(page));
       [after, hasMore] = [`after: "${page.pageInfo.endCursor}"`, page.pageInfo.hasNextPage];
     }
     expect(texts).toEqual(expected);
   }
-  expect(await tagged(reader, 'oar', 'includeChannels: true last: 4')).toEqual(expected.slice(-4));
+  expect(await tagged(reader, 'oar', 'last: 4')).toEqual(expected.slice(-4));
 });
 
 test('the operators work in channels', async () => {
@@ -92,7 +92,7 @@ test('the operators work in channels', async () => {
   const reply = await ben.post('Which rudder?', { inReplyTo: own.id });
   await post(ben, 'A new rudder', { poll: { options: ['Oak', 'Ash'], seconds: 3600 } });
   expect(await ann.act('like', `id: "${reply.id}"`)).toBe('ok');
-  for (const where of ['includeChannels: true', `channel: "${id}"`]) {
+  for (const where of ['', `channel: "${id}"`]) {
     const find = (text: string) => search(ann, text, `${where} broad: true`);
     expect(await find('from:me rudder')).toEqual(['My rudder']);
     expect(await find('rudder is:reply')).toEqual(['Which rudder?']);
@@ -128,8 +128,7 @@ test('a manager’s search finds the posts that a block hides from their timelin
   const { id, manager, ann, post } = await openClub('APPROVAL');
   await post(ann, 'Hidden #rigger');
   await ann.act('block', `handle: "${manager.handle}"`);
-  for (const where of ['includeChannels: true', `channel: "${id}"`])
-    expect(await search(manager, 'rigger', where)).toEqual(['Hidden #rigger']);
+  for (const where of ['', `channel: "${id}"`]) expect(await search(manager, 'rigger', where)).toEqual(['Hidden #rigger']);
   expect(await tagged(manager, 'rigger')).toEqual([]);
 });
 
@@ -188,13 +187,13 @@ test('an outsider cannot tell a word in a private channel from one that occurs n
   async function responsesTo(word: keyof typeof cursors, token: string | undefined) {
     const texts = [word, `#${word}`, word.slice(0, 6), `${word} from:${ann.handle}`, `${word} -is:reply`, `${word} in:library`];
     const fields = [
-      ...['includeChannels: true', `channel: "${id}"`].flatMap((where) => [
+      ...['', `channel: "${id}"`].flatMap((where) => [
         ...texts.map((text) => `search(type: POSTS, text: "${text}", ${where}, broad: true, first: 2) ${page}`),
         `search(type: POSTS, text: "${word}", ${where}, after: "${cursors[word].search}") ${page}`,
       ]),
-      ...['HASHTAGS', 'USERS', 'CHANNELS'].map((type) => `search(type: ${type}, text: "${word}", includeChannels: true) ${page}`),
+      ...['HASHTAGS', 'USERS', 'CHANNELS'].map((type) => `search(type: ${type}, text: "${word}") ${page}`),
       ...['first: 2', 'last: 2', `after: "${cursors[word].tag}"`, `last: 2, before: "${cursors[word].tag}"`].map(
-        (range) => `hashtagTimeline(tag: "${word}", includeChannels: true, ${range}) ${page}`,
+        (range) => `hashtagTimeline(tag: "${word}", ${range}) ${page}`,
       ),
     ];
     const responses = [];
@@ -240,7 +239,7 @@ test("only followers and the channel's members can collect a private account's p
   await post(ann, 'Sculling');
   expect(await search(visitor(), `from:${ann.handle}`)).toEqual(['Sculling']);
   await ann.app.patch('accounts/update_credentials', { locked: true });
-  for (const where of ['includeChannels: true', `channel: "${id}"`]) {
+  for (const where of ['', `channel: "${id}"`]) {
     for (const reader of [visitor(), outsider]) expect(await search(reader, `from:${ann.handle}`, where)).toEqual([]);
     for (const reader of [ann, ben, follower]) expect(await search(reader, `from:${ann.handle}`, where)).toEqual(['Sculling']);
   }

@@ -47,8 +47,8 @@ test('a search finds a post as soon as its author has received it, even without 
   for (const word of ['wren', 'lark', 'tern']) {
     await ada.post(word);
     expect(await search(word)).toEqual([word]);
-    const { id } = await amy.say(`${word}s`);
-    expect((await amy.get(`/api/v2/search?q=${word}s`)).statuses).toMatchObject([{ id }]);
+    const { id } = await amy.say(`${word}song`);
+    expect((await amy.get(`/api/v2/search?q=${word}song`)).statuses).toMatchObject([{ id }]);
   }
 });
 

@@ -4,7 +4,7 @@ import { textsOf } from '../../content/channels/club-site.ts';
 
 const { site, join } = useModeratedSite();
 
-async function find(user: Member, text: string, options: string): Promise<string[]> {
+async function find(user: Member, text: string, options = ''): Promise<string[]> {
   await site.system.caughtUp();
   return textsOf(
     (await user.ask(`{ search(text: "${text}", type: POSTS, ${options}) { edges { node { ... on Post { text } } } } }`)).search,
@@ -21,21 +21,21 @@ test.for([
   for (const forms of groups.split(', ').map((group) => group.split(' '))) {
     for (const form of forms) await site.root.post(form);
     for (const form of forms)
-      expect.soft(await find(site.root, form, `wordForms: true language: "${language}"`), form).toEqual(expect.arrayContaining(forms));
+      expect.soft(await find(site.root, form, `language: "${language}"`), form).toEqual(expect.arrayContaining(forms));
   }
 });
 
 test('a word does not find others that only look like its forms', async () => {
   const ann = await join();
   await ann.post('news feed care thing بحر');
-  for (const text of ['new', 'fee', 'car', 'the', 'حر']) expect(await find(ann, `${text} from:me`, 'wordForms: true'), text).toEqual([]);
+  for (const text of ['new', 'fee', 'car', 'the', 'حر']) expect(await find(ann, `${text} from:me`), text).toEqual([]);
 });
 
-test('forms combine with other words, prefixes and operators, and reach only clients that ask', async () => {
+test('forms combine with other words, prefixes and operators, also in Mastodon apps', async () => {
   const ann = await join();
   for (const text of ['Membership oars are due in 2027', 'One oar', 'Membrane oars']) await ann.post(text);
   for (const text of ['oar membersh', 'oar 2027', 'are oar after:2020-01-01 in:library', 'memberships oar dues'])
-    expect(await find(ann, text, 'wordForms: true broad: true'), text).toEqual(['Membership oars are due in 2027']);
-  expect([await find(ann, 'oar membersh', 'wordForms: true'), await find(ann, 'oar', 'broad: true')]).toEqual([[], ['One oar']]);
-  for (const text of ['oar', 'membranes']) expect((await ann.app.get(`/api/v2/search?q=${text}`)).statuses, text).toHaveLength(1);
+    expect(await find(ann, text, 'broad: true'), text).toEqual(['Membership oars are due in 2027']);
+  expect([await find(ann, 'oar membersh'), await find(ann, 'oar', 'broad: true wordForms: false')]).toEqual([[], ['One oar']]);
+  expect((await ann.app.get('/api/v2/search?q=membranes')).statuses).toHaveLength(1);
 });

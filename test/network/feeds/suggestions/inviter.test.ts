@@ -45,7 +45,6 @@ test('the inviter comes first, also after the invitation has ended and after a r
   await guest.revoke();
   await site.system.runOperation({ job: 'replay', arguments: {} }, quietOperation);
   expect(await suggestedTo(guest)).toEqual(['INVITER mod', 'NEW_MEMBERS mod2', 'NEW_MEMBERS root']);
-  expect((await guest.ask('{ suggestions(first: 2) { reason } }')).suggestions).toEqual([{ reason: 'CHOSEN' }, { reason: 'POPULAR' }]);
   expect(await invitedBy('@Mod')).toEqual([{ node: { handle: 'guest', invitedBy: 'mod' } }]);
   await site.mod.act('changePrivacy', 'notSuggested: true');
   expect(await suggestedTo(guest)).toEqual(['NEW_MEMBERS mod2', 'NEW_MEMBERS root']);

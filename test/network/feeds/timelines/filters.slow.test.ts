@@ -117,11 +117,11 @@ describe.each([
       for (const onlyMedia of [false, true]) {
         const outside = await readAll(viewer, profile(`onlyMedia: ${onlyMedia}`), true, 50);
         const inside = inChannels.filter(({ node }) => node.author.handle === handle && (!onlyMedia || node.media.length > 0));
-        const all = await readAll(viewer, profile(`onlyMedia: ${onlyMedia} includeChannels: true`));
+        const all = await readAll(viewer, profile(`onlyMedia: ${onlyMedia}`));
         const textsIn = (edges: Edge[], id: string) => textsOf({ edges: edges.filter(({ node }) => node.channel?.id === id) });
         expect(keysOf(all.filter(({ node }) => !node.channel))).toEqual(keysOf(outside));
         expect(channels.map((id) => textsIn(all, id))).toEqual(channels.map((id) => textsIn(inside, id)));
-        expect(await readAll(viewer, profile(`onlyMedia: ${onlyMedia} includeChannels: true`), false)).toEqual(all);
+        expect(await readAll(viewer, profile(`onlyMedia: ${onlyMedia}`), false)).toEqual(all);
       }
     }
   });

@@ -86,7 +86,7 @@ const newestPosts: PostId[] = [];
 function singles(): string {
   const posts = newestPosts
     .slice(-12)
-    .map((id, at) => `p${at}: post(id: "${id}", atLeast: $atLeast) { ...Single thread(first: 9) { id } }`);
+    .map((id, at) => `p${at}: post(id: "${id}", atLeast: $atLeast) { ...Single linesBelow(first: 9) { id } }`);
   const users = ['cleo', 'iris', 'jack', 'nobody'].map((handle) => `${handle}: user(handle: "${handle}", atLeast: $atLeast) { ...Person }`);
   return `query ($atLeast: Position) { ${[...posts, ...users].join(' ')} }
     fragment Single on Post { text likeCount repostCount replyCount viewerLikes viewerBookmarked inReplyTo { id } author { name } }
@@ -205,7 +205,7 @@ test(`both gateways agree after changes in random order, with concurrent reads (
 
 test('a cached post without replies, and its author, need no query', async () => {
   const { postId } = await post(cleo);
-  const query = `query ($atLeast: Position) { post(id: "${postId}", atLeast: $atLeast) { text viewerLikes thread(first: 9) { id } }
+  const query = `query ($atLeast: Position) { post(id: "${postId}", atLeast: $atLeast) { text viewerLikes linesBelow(first: 9) { id } }
     user(handle: "cleo") { followerCount viewerFollows } }`;
   await eventually(async () => {
     fast.statements.length = 0;

@@ -81,9 +81,9 @@ test.each([
   ['a channel’s media', tab('onlyMedia: true'), soups(2022)],
   ['one’s own posts in channels', query('ownChannelPosts'), wholeChannel],
   ['a hashtag', query('hashtagTimeline', 'tag: "soup"'), soups(2021, 2019)],
-  ['a hashtag with channels', query('hashtagTimeline', 'tag: "soup" includeChannels: true'), everywhere],
+  ['a hashtag with channels', query('hashtagTimeline', 'tag: "soup"'), everywhere],
   ['a search of a channel', query('search', 'type: POSTS text: "soup" channel: "$id"'), wholeChannel],
-  ['a search with channels', query('search', 'type: POSTS text: "soup" includeChannels: true'), [...everywhere, ...soups(2017)]],
+  ['a search with channels', query('search', 'type: POSTS text: "soup"'), [...everywhere, ...soups(2017)]],
 ])('history follows the regular posts by date in %s', async (name, read, expected) => {
   const { edges } = await read('first: 20');
   expect(textsOf({ edges })).toEqual(expected);
@@ -112,8 +112,8 @@ test.each(['APPROVAL', 'OPEN'] as const)('a banned member finds no history of a 
   await migrate(ann, text, { channel: { id, ...(access === 'OPEN' && { open: true }) } });
   await setRole(ben, 'BANNED');
   for (const field of [
-    `hashtagTimeline(tag: "${access}" includeChannels: true)`,
-    `search(type: POSTS text: "${access}" includeChannels: true)`,
+    `hashtagTimeline(tag: "${access}")`,
+    `search(type: POSTS text: "${access}")`,
     `search(type: POSTS text: "${access}" channel: "${id}")`,
   ])
     expect(await Promise.all([ann, ben, outsider].map((user) => list(user, field)))).toEqual([[text], [], access === 'OPEN' ? [text] : []]);
@@ -123,12 +123,9 @@ test('history in a channel is never new', async () => {
   const { id, ann, ben, post, read } = await openClub('OPEN');
   const since = await now();
   const watch = () =>
-    [
-      'homeTimeline(',
-      `channelTimeline(id: "${id}"`,
-      'publicTimeline(includeChannels: true',
-      'hashtagTimeline(tag: "pie" includeChannels: true',
-    ].map((field) => listen(ben, `${field} since: "${since}")`));
+    ['homeTimeline(', `channelTimeline(id: "${id}"`, 'publicTimeline(includeChannels: true', 'hashtagTimeline(tag: "pie"'].map((field) =>
+      listen(ben, `${field} since: "${since}")`),
+    );
   const live = watch();
   await post(ann, 'Start #pie');
   for (const received of live) await expect.poll(received).toHaveLength(1);
@@ -154,8 +151,8 @@ test('a correction moves history to its new topic, where it keeps its date', asy
   await append(ann, { ...edit, postId, text: '2018 goulash', details: { topics, ...inChannel(channel) }, isCorrection: true });
   await append(ann, { ...edit, postId: archived.postId, text: '2020 ragout', details: { topics } });
 
-  expect(await list(ann, 'hashtagTimeline(tag: "dish:1" includeChannels: true)')).toEqual([]);
-  expect(await list(ann, 'hashtagTimeline(tag: "dish:2" includeChannels: true)')).toEqual(['2019 stew', '2018 goulash']);
+  expect(await list(ann, 'hashtagTimeline(tag: "dish:1")')).toEqual([]);
+  expect(await list(ann, 'hashtagTimeline(tag: "dish:2")')).toEqual(['2019 stew', '2018 goulash']);
   expect(await list(ann, `search(type: POSTS text: "goulash" channel: "${id}")`)).toEqual(['2018 goulash']);
 });
 

@@ -6,8 +6,8 @@ import { textsOf, useClubSite } from '../../content/channels/club-site.ts';
 
 const { site, openClub, decide } = useClubSite();
 
-async function profileOf({ handle }: Member, viewer: Pick<Member, 'ask'>, args = 'includeChannels: true'): Promise<string[]> {
-  return textsOf((await viewer.ask(`{ user(handle: "${handle}") { posts(${args}) { edges { node { text } } } } }`)).user.posts);
+async function profileOf({ handle }: Member, viewer: Pick<Member, 'ask'>, args = ''): Promise<string[]> {
+  return textsOf((await viewer.ask(`{ user(handle: "${handle}") { posts(first: 20 ${args}) { edges { node { text } } } } }`)).user.posts);
 }
 
 const visitor = () => userClient(site.system.urls[0], 'nobody');
@@ -32,8 +32,8 @@ test('a profile shows each viewer the posts in the channels that they can read n
   ];
   const threads = ['Open', 'Public', 'Private', 'Old open', 'Old public', 'Old private'];
   expect(await profileOf(ann, ben)).toEqual(['Reply', ...threads]);
-  expect(await profileOf(ann, ben, 'includeChannels: true, replies: false')).toEqual(threads);
-  expect(await profileOf(ann, ben, 'includeChannels: true, onlyMedia: true')).toEqual(['Reply', 'Old private']);
+  expect(await profileOf(ann, ben, 'replies: false')).toEqual(threads);
+  expect(await profileOf(ann, ben, 'onlyMedia: true')).toEqual(['Reply', 'Old private']);
   expect(await profileOf(ann, ben, 'includeChannels: false')).toEqual(outside);
   for (const viewer of [outsider, visitor()]) expect(await profileOf(ann, viewer)).toEqual(withOpen);
 

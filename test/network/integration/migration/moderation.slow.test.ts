@@ -66,7 +66,7 @@ test('a row undoes neither what staff did, nor what a manager did after its date
   await send([user('cho'), user('dev'), channel('club', 'OPEN'), member('dev', 'club', { role: 'MANAGER' }), row]);
   const { id } = await find('spam', 'id');
   for (const removed of [true, false]) await agreeOn([{ ...row, removed, locked: true }]);
-  expect((await as('cho', '{ notifications(includeChannels: true) { edges { cursor } } }')).notifications.edges).toEqual([]);
+  expect((await as('cho', '{ notifications { edges { cursor } } }')).notifications.edges).toEqual([]);
 
   const expectKept = async (more: object) => expect(await codes([{ ...row, ...more }], 'update')).toEqual(['changed-in-starling']);
   await act('dev', 'lockThread', `id: "${id}" locked: false`);

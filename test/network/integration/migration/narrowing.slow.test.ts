@@ -44,11 +44,7 @@ test.for(['update', ''])('a row makes a channel and all its posts private (%s)',
   const all = [first, reply, removed, second];
   expect([await readable(all), await readable(all, cook)]).toEqual([[], all]);
   expect(
-    JSON.stringify(
-      await product.server.request(
-        '{ search(text: "only", type: POSTS, includeChannels: true) { edges { node { ... on Post { text } } } } }',
-      ),
-    ),
+    JSON.stringify(await product.server.request('{ search(text: "only", type: POSTS) { edges { node { ... on Post { text } } } } }')),
   ).not.toContain('Only');
   expect(await codes(rows, 'compare')).toEqual([]);
   expect(await codes([channel(club, 'OPEN')], 'update'), 'it never opens again').toEqual(['conflict']);

@@ -162,7 +162,7 @@ test('a corrected post keeps its audience', async () => {
       'update',
     ),
   ).toMatchObject({ updated: 2 });
-  expect(await product.server.request('{ hashtagTimeline(tag: "hushed", includeChannels: true) { edges { cursor } } }')).toEqual({
+  expect(await product.server.request('{ hashtagTimeline(tag: "hushed") { edges { cursor } } }')).toEqual({
     hashtagTimeline: { edges: [] },
   });
 });

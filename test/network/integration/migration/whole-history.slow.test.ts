@@ -7,8 +7,7 @@ const product = useProduct();
 const { send, codes, as, find, findChannel, userId, logLength } = migrationOf(product);
 const users = (...ids: string[]) => ids.map((id) => user(id, { name: id }));
 const gone = (id: string, more: object = {}) => deleted({ type: 'post', id }, more);
-const notificationsOf = async (id: string) =>
-  (await as(id, '{ notifications(includeChannels: true) { edges { node { kind } } } }')).notifications.edges;
+const notificationsOf = async (id: string) => (await as(id, '{ notifications { edges { node { kind } } } }')).notifications.edges;
 
 test.for(['OPEN', 'APPROVAL', 'INVITATION'])(
   'a channel of kind %s arrives with its roles and posts, and notifies nobody',
@@ -166,10 +165,7 @@ test('a repost takes its place among the posts, and history stays below them', a
   ])
     expect(await send(rows, 'history')).toMatchObject({ created: 2 });
   const page = '{ edges { node { text } } }';
-  const seen = await as(
-    'h',
-    `{ homeTimeline ${page} viewer { posts ${page} } hashtagTimeline(tag: "dish:1", includeChannels: true) ${page} }`,
-  );
+  const seen = await as('h', `{ homeTimeline ${page} viewer { posts ${page} } hashtagTimeline(tag: "dish:1") ${page} }`);
   expect(valuesOf(seen.homeTimeline)).toEqual(['h12', 'far', 'h10']);
   expect(valuesOf(seen.viewer.posts)).toEqual(['far', 'h10', 'h1']);
   for (const list of [seen.hashtagTimeline, (await findChannel('club', `posts ${page}`)).posts])

@@ -36,9 +36,9 @@ test('staff replace the managers of a private channel with a member, and cannot 
   expect(await logOf(id)).toEqual([entry('mod', 'REPLACE_MANAGERS', ben.handle, 'Spam')]);
   for (const user of [manager, ann, ben]) {
     expect(await noticesOf(user, 'by words')).toEqual([{ by: null, words: 'Spam' }]);
-    const unread = () => user.ask('{ count: unreadStanding(includeChannels: true) }');
+    const unread = () => user.ask('{ count: unreadStanding }');
     expect(await unread()).toEqual({ count: 1 });
-    await user.ask('mutation { markStandingRead(includeChannels: true) { position } }');
+    await user.ask('mutation { markStandingRead { position } }');
     expect(await unread()).toEqual({ count: 0 });
   }
   await decide(site.mod, id, 'SUSPEND');
@@ -118,7 +118,7 @@ test('a present manager appeals a suspension once, and an appeal that other staf
   expect(appeals).toEqual(['cannot-appeal', 'cannot-appeal', 'ok', 'cannot-appeal']);
 
   const open = async (viewer: Member) => [
-    (await viewer.ask('{ moderation { appeals(includeChannels: true) { by viewerMayDecide } } }')).moderation.appeals,
+    (await viewer.ask('{ moderation { appeals { by viewerMayDecide } } }')).moderation.appeals,
     (await caseOf(viewer, id, 'appeals { by viewerMayDecide }')).appeals,
   ];
   const shown = [{ by: manager.handle, viewerMayDecide: true }];

@@ -17,7 +17,7 @@ export const caseOf = async (viewer: Member, id: string, fields: string) =>
   (await viewer.ask(`{ moderation { channelCase(id: "${id}") { ${fields} } } }`)).moderation.channelCase;
 
 export const noticesOf = async (user: Member, fields: string) =>
-  (await user.ask(`{ standing(includeChannels: true) { history { ${fields} } } }`)).standing.history;
+  (await user.ask(`{ standing { history { ${fields} } } }`)).standing.history;
 
 /** A club site that also has a server key. */
 export function useChannelSite(settings: Parameters<typeof useClubSite>[0] = {}) {

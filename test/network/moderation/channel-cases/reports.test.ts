@@ -77,7 +77,7 @@ test('a decision holds the profile while it can be appealed, and a deletion hold
   expect([kindsOf(cleared), kindsOf(deleted)]).toEqual([['appeal-period'], []]);
   const fields = 'history { profiles { name } }';
   expect(await caseOf(site.mod2, cleared.id, fields)).toEqual({ history: [{ profiles: [{ name: 'The <Committee>' }] }] });
-  expect(await cleared.manager.ask(`{ standing(includeChannels: true) { ${fields} } }`)).toEqual({
+  expect(await cleared.manager.ask(`{ standing { ${fields} } }`)).toEqual({
     standing: { history: [{ profiles: [] }] },
   });
 });
@@ -123,13 +123,16 @@ test('staff, managers and reporters are emailed, and a dismissal is kept from th
   }
 });
 
-test('existing queries and the event feed get nothing about channel cases, and the command line names the channel', async () => {
+test('queries that leave out channels and the event feed get nothing about their cases, and the command line names the channel', async () => {
   const { id, manager, ann, ben } = await openClub('APPROVAL');
   const [url] = site.system.urls;
-  const standing = '{ unreadStanding standing { history { handle } unread { id } reports { handle } } }';
+  const standing =
+    '{ unreadStanding(includeChannels: false) standing(includeChannels: false) { history { handle } unread { id } reports { handle } } }';
   const existing = () =>
     Promise.all([
-      site.mod2.ask('{ moderation { waiting cases { person { handle } } appeals { at } record { id handle measures } } }'),
+      site.mod2.ask(
+        '{ moderation { waiting(includeChannels: false) cases { person { handle } } appeals(includeChannels: false) { at } record(includeChannels: false) { id handle measures } } }',
+      ),
       manager.ask(standing),
       ann.ask(standing),
     ]);
@@ -149,9 +152,7 @@ test('existing queries and the event feed get nothing about channel cases, and t
 
   expect(await existing()).toEqual(before);
   expect((await getEvents(url, { after })).map(({ type }) => type)).toEqual(['channel.suspended']);
-  const asked = await ann.ask(
-    '{ unreadStanding(includeChannels: true) standing(includeChannels: true) { reports { outcome channel { name } } } }',
-  );
+  const asked = await ann.ask('{ unreadStanding standing { reports { outcome channel { name } } } }');
   const channel = { name: 'The <Committee>' };
   expect(asked).toEqual({
     unreadStanding: 2,
@@ -162,6 +163,6 @@ test('existing queries and the event feed get nothing about channel cases, and t
       ],
     },
   });
-  const { moderation } = await site.mod2.ask('{ moderation { record(first: 2, includeChannels: true) { kind channel { id } } } }');
+  const { moderation } = await site.mod2.ask('{ moderation { record(first: 2) { kind channel { id } } } }');
   expect(moderation.record).toEqual(['REPORT_CLOSED', 'APPEAL'].map((kind) => ({ kind, channel: { id } })));
 });

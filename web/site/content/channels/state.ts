@@ -96,10 +96,10 @@ export function storeChannel(id: string, channel: Channel | null): void {
   for (const cached of cachedPosts()) {
     const post = cached.peek();
     if (post?.channel?.id !== id) continue;
-    const name = channel?.name ?? post.channel.name;
+    const { name, access } = channel ?? post.channel;
     if (!isReadable && !isViewer(post.author.handle)) cached.value = null;
-    else if (name !== post.channel.name || viewerRole !== post.channel.viewerRole)
-      cached.value = { ...post, channel: { id, name, viewerRole } };
+    else if (name !== post.channel.name || access !== post.channel.access || viewerRole !== post.channel.viewerRole)
+      cached.value = { ...post, channel: { id, name, access, viewerRole } };
   }
   const pinned = channel?.pinnedPosts ?? [];
   pinned.forEach(storePost);

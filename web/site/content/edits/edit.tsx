@@ -43,7 +43,7 @@ function Editor({ post, onSaved }: { readonly post: Editable; readonly onSaved: 
   const [attachError, setAttachError] = useState<string>();
   const counter = useId();
   const { id, text, contentWarning, language, media, poll } = edited;
-  const { quote, channel, visibility } = cachedPost(id).value ?? {};
+  const { quote, channel } = cachedPost(id).value ?? {};
   const lastSeen = useRef(post);
   // New images are uploaded through a temporary draft.
   const draftKey = `edit ${id}`;
@@ -80,7 +80,7 @@ function Editor({ post, onSaved }: { readonly post: Editable; readonly onSaved: 
           text={text}
           onText={(typed) => change({ text: typed })}
         />
-        {channel && <MentionedOutsiders channel={{ ...channel, isPrivate: visibility === 'FOLLOWERS' }} text={text} />}
+        {channel && <MentionedOutsiders channel={{ ...channel, isPrivate: channel.access !== 'OPEN' }} text={text} />}
         {media.length > 0 && <ExistingImages media={media} onChange={(remaining) => change({ media: remaining })} />}
         <Attachments pictures={pictures} onChange={(changed) => saveDraft(draftKey, { pictures: changed })} />
         {attachError && (

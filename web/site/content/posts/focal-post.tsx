@@ -37,15 +37,15 @@ export function FocalPost({ post, joins, more }: { readonly post: StoredPost; re
         </a>
         <FollowButton handle={author.handle} />
       </header>
-      {channel && <ChannelLabel channel={channel} isPrivate={visibility === 'FOLLOWERS'} />}
+      {channel && <ChannelLabel channel={channel} isPrivate={channel.access !== 'OPEN'} />}
       {!joins && <MissingParent post={post} />}
       <PostText post={post} isFocal />
       <p class="focal-time">
         <time dateTime={post.createdAt} dir="auto">
           {fullTime(post.createdAt)}
         </time>
-        {!channel && visibility === 'FOLLOWERS' && <span> · {t('posts.followersOnly')}</span>}
-        {!channel && visibility === 'UNLISTED' && <span title={t('posts.unlistedHint')}> · {t('posts.unlisted')}</span>}
+        {visibility === 'FOLLOWERS' && <span> · {t('posts.followersOnly')}</span>}
+        {visibility === 'UNLISTED' && <span title={t('posts.unlistedHint')}> · {t('posts.unlisted')}</span>}
       </p>
       {post.remote && <RemoteNote kind="post" url={post.remote.url} />}
       <PostActions post={post} more={more} />

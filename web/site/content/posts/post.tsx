@@ -68,7 +68,6 @@ export function PostRow({
   const excerptedParent =
     showsParentExcerpt && inReplyTo && !isMutedOrBlocked(inReplyTo.author.handle) && (cachedPost(inReplyTo.id).value ?? parent);
   const path = postPath(post);
-  const isPrivate = post.visibility === 'FOLLOWERS';
   return (
     <article
       class={`post ${joins}`}
@@ -108,7 +107,8 @@ export function PostRow({
           </a>
           {authorAction}
         </header>
-        {post.channel ? <ChannelLabel channel={post.channel} isPrivate={isPrivate} /> : isPrivate && <FollowersOnlyLabel />}
+        {post.channel && <ChannelLabel channel={post.channel} isPrivate={post.channel.access !== 'OPEN'} />}
+        {post.visibility === 'FOLLOWERS' && <FollowersOnlyLabel />}
         {allRepliesAt && (
           <p class="post-context">
             <Icon name="up" />

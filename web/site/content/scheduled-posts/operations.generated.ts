@@ -5,6 +5,8 @@ import { type UserError, userErrorFragment } from '../../model/operations.genera
 
 export type CancelScheduledPostInput = { readonly commandId?: string | null; readonly id: string };
 
+export type ChannelAccess = 'APPROVAL' | 'INVITATION' | 'OPEN';
+
 export type CreatePostInput = {
   readonly channel?: string | null;
   readonly commandId?: string | null;
@@ -41,7 +43,7 @@ export type PollInput = {
   readonly seconds: number;
 };
 
-export type PostVisibility = 'FOLLOWERS' | 'PUBLIC' | 'UNLISTED';
+export type PostVisibility = 'CHANNEL' | 'FOLLOWERS' | 'PUBLIC' | 'UNLISTED';
 
 export type QuotePolicy = 'EVERYBODY' | 'FOLLOWERS' | 'NOBODY';
 
@@ -73,11 +75,11 @@ export type ScheduledPost = {
   } | null;
   readonly media: ReadonlyArray<Media & { readonly id: string }>;
   readonly inReplyTo: { readonly author: { readonly name: string } } | null;
-  readonly channel: { readonly id: string; readonly name: string } | null;
+  readonly channel: { readonly id: string; readonly name: string; readonly access: ChannelAccess } | null;
   readonly quotedPost: { readonly url: string } | null;
   readonly failure: UserError | null;
 };
-export const scheduledPostFragment = "fragment ScheduledPost on ScheduledPost{id scheduledAt text contentWarning visibility poll{options seconds multiple hidesTotals}media{id ...Media}inReplyTo{author{name}}channel{id name}quotedPost{url}failure{...UserError}}";
+export const scheduledPostFragment = "fragment ScheduledPost on ScheduledPost{id scheduledAt text contentWarning visibility poll{options seconds multiple hidesTotals}media{id ...Media}inReplyTo{author{name}}channel{id name access}quotedPost{url}failure{...UserError}}";
 
 export type ScheduledPostsQuery = { readonly scheduledPosts: ReadonlyArray<ScheduledPost> };
 export const scheduledPostsQuery = (

@@ -47,7 +47,7 @@ function Row({ post, onChanged }: RowProps) {
         {!channel && visibility !== 'PUBLIC' && <span>{visibility === 'UNLISTED' ? t('posts.unlisted') : t('posts.followersOnly')}</span>}
         {inReplyTo && <span>{t('composer.replyTo', { name: inReplyTo.author.name })}</span>}
       </header>
-      {channel && <ChannelLabel channel={channel} isPrivate={visibility === 'FOLLOWERS'} />}
+      {channel && <ChannelLabel channel={channel} isPrivate={channel.access !== 'OPEN'} />}
       {failure && <p class="error">{t('scheduled.failed', { reason: describeFailure(failure) })}</p>}
       {contentWarning && <b dir="auto">{contentWarning}</b>}
       <p dir="auto">{text}</p>

@@ -84,7 +84,7 @@ export function Addressees({ to, draftKey }: { readonly to: string; readonly dra
         </button>
       ))}
       <span>
-        {isForFollowers(draftKey) && `${t('posts.followersOnly')} · `}
+        {!draftOf(draftKey).channel && isForFollowers(draftKey) && `${t('posts.followersOnly')} · `}
         {t('threads.addOthers')}
       </span>
     </div>

@@ -73,7 +73,7 @@ function Checkboxes({ initial }: { readonly initial: EmailDigestsQuery }) {
         <input
           type="checkbox"
           checked={choice.enabled}
-          onChange={(event) => change({ enabled: event.currentTarget.checked, includeChannels: false })}
+          onChange={(event) => change({ enabled: event.currentTarget.checked, includeChannels: event.currentTarget.checked })}
         />
         {t('digest.enable')}
       </label>

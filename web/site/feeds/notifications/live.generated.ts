@@ -25,7 +25,7 @@ export type NewNotificationsSubscription = {
   };
 };
 export const newNotificationsSubscription = (
-  "subscription($after:String$since:Position){edge:notifications(after:$after since:$since includeChannels:true includeModeration:true groupThreads:true){cursor node{id kind group createdAt isNewMember actor{...User}post{...Post}}}}" + userFragment + postFragment + postContentFragment + mediaFragment
+  "subscription($after:String$since:Position){edge:notifications(after:$after since:$since groupThreads:true){cursor node{id kind group createdAt isNewMember actor{...User}post{...Post}}}}" + userFragment + postFragment + postContentFragment + mediaFragment
 ) as Operation<NewNotificationsSubscription, { readonly after?: string | null; readonly since?: string | null }>;
 
 export type ReadNotificationsSubscription = { readonly readNotifications: { readonly upTo: string } };

@@ -24,6 +24,8 @@ const displayByKind = {
   POST_RESTORED: { icon: 'check', text: 'removals.restoredNotice' },
 } as const;
 
+/** For a product's record, and for the kinds of a later release. */
+const unknownKind = { icon: 'bell', text: 'notifications.other' } as const;
 const newMember = { icon: 'person', text: 'notifications.newMember' } as const;
 const editedPoll = { icon: 'poll', text: 'notifications.pollEdited' } as const;
 
@@ -34,13 +36,14 @@ export function NotificationRow({ group }: { readonly group: NotificationGroup }
   const actors = group.actors.filter(({ handle }) => !isMutedOrBlocked(handle));
   const post = group.post && cachedPost(group.post.id).value;
   if (actors.length === 0) return null;
-  const all = post && group.actors.length >= groupSizeMax ? post[kind === 'LIKE' ? 'likeCount' : 'repostCount'] : 0;
+  const hasTotal = (kind === 'LIKE' || kind === 'REPOST') && group.actors.length >= groupSizeMax;
+  const all = post && hasTotal ? post[kind === 'LIKE' ? 'likeCount' : 'repostCount'] : 0;
   const count = Math.max(actors.length, all);
   const { icon, text } = group.isNewMember
     ? newMember
     : kind === 'EDIT' && post?.poll?.viewerChoices.length
       ? editedPoll
-      : displayByKind[kind];
+      : (displayByKind[kind] ?? unknownKind);
   const series = group.newPostIds.length > 1 && group.newPostIds;
   const excerpts = series ? series.slice(0, excerptsMax).map((id) => cachedPost(id).value) : [post];
   const path = series
@@ -80,7 +83,7 @@ export function NotificationRow({ group }: { readonly group: NotificationGroup }
                 })}
           </a>
         </p>
-        {post?.channel && <ChannelLabel channel={post.channel} isPrivate={post.visibility === 'FOLLOWERS'} />}
+        {post?.channel && <ChannelLabel channel={post.channel} isPrivate={post.channel.access !== 'OPEN'} />}
         {excerpts.map(
           (each) =>
             each && (

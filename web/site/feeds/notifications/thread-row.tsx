@@ -44,7 +44,7 @@ export function ThreadNotificationRow({ notification }: { readonly notification:
         <p>
           <a href={siteUrl(path)}>{rich('threadFollows.replied', { name })}</a>
         </p>
-        {reply.channel && <ChannelLabel channel={reply.channel} isPrivate={reply.visibility === 'FOLLOWERS'} />}
+        {reply.channel && <ChannelLabel channel={reply.channel} isPrivate={reply.channel.access !== 'OPEN'} />}
         <p class="post-context notification-thread">
           <bdi>{activity?.firstPost && summaryOf(activity.firstPost)}</bdi>
         </p>

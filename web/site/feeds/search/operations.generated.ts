@@ -15,7 +15,7 @@ export type SearchPostsQuery = {
   };
 };
 export const searchPostsQuery = (
-  "query($text:String!$language:String$channel:ID$first:Int$after:String){page:search(text:$text type:POSTS broad:true wordForms:true language:$language includeChannels:true channel:$channel first:$first after:$after){edges{cursor node{__typename ...Post}}pageInfo{...PageInfo}}}" + postFragment + pageInfoFragment + postContentFragment + userFragment + mediaFragment
+  "query($text:String!$language:String$channel:ID$first:Int$after:String){page:search(text:$text type:POSTS broad:true language:$language channel:$channel first:$first after:$after){edges{cursor node{__typename ...Post}}pageInfo{...PageInfo}}}" + postFragment + pageInfoFragment + postContentFragment + userFragment + mediaFragment
 ) as Operation<SearchPostsQuery, {
   readonly text: string;
   readonly language?: string | null;

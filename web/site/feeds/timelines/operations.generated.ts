@@ -34,7 +34,7 @@ export type HomeQuery = {
   };
 };
 export const homeQuery = (
-  "query($first:Int$after:String$atLeast:Position){page:homeTimeline(includeChannelReplies:true first:$first after:$after atLeast:$atLeast){...GroupedEdges grouped{startsGroup foldedIds node{...Post threadActivity(onlyInChannels:true){replyCount}}}pageInfo{...PageInfo}}}" + groupedEdgesFragment + postFragment + pageInfoFragment + postContentFragment + userFragment + mediaFragment
+  "query($first:Int$after:String$atLeast:Position){page:homeTimeline(first:$first after:$after atLeast:$atLeast){...GroupedEdges grouped{startsGroup foldedIds node{...Post threadActivity(onlyInChannels:true){replyCount}}}pageInfo{...PageInfo}}}" + groupedEdgesFragment + postFragment + pageInfoFragment + postContentFragment + userFragment + mediaFragment
 ) as Operation<HomeQuery, {
   readonly first?: number | null;
   readonly after?: string | null;
@@ -63,7 +63,7 @@ export const publicTimelineQuery = (
 
 export type UserTimelineQuery = { readonly parent: { readonly page: PostPage } | null };
 export const userTimelineQuery = (
-  "query($handle:String!$replies:Boolean!$first:Int$after:String){parent:user(handle:$handle){page:posts(includeChannels:true replies:$replies first:$first after:$after){...PostPage}}}" + postPageFragment + edgeFragment + pageInfoFragment + postFragment + postContentFragment + userFragment + mediaFragment
+  "query($handle:String!$replies:Boolean!$first:Int$after:String){parent:user(handle:$handle){page:posts(replies:$replies first:$first after:$after){...PostPage}}}" + postPageFragment + edgeFragment + pageInfoFragment + postFragment + postContentFragment + userFragment + mediaFragment
 ) as Operation<UserTimelineQuery, {
   readonly handle: string;
   readonly replies: boolean;
@@ -73,7 +73,7 @@ export const userTimelineQuery = (
 
 export type UserMediaQuery = { readonly parent: { readonly page: PostPage } | null };
 export const userMediaQuery = (
-  "query($handle:String!$first:Int$after:String){parent:user(handle:$handle){page:posts(includeChannels:true onlyMedia:true first:$first after:$after){...PostPage}}}" + postPageFragment + edgeFragment + pageInfoFragment + postFragment + postContentFragment + userFragment + mediaFragment
+  "query($handle:String!$first:Int$after:String){parent:user(handle:$handle){page:posts(onlyMedia:true first:$first after:$after){...PostPage}}}" + postPageFragment + edgeFragment + pageInfoFragment + postFragment + postContentFragment + userFragment + mediaFragment
 ) as Operation<UserMediaQuery, {
   readonly handle: string;
   readonly first?: number | null;
@@ -91,7 +91,7 @@ export type HomeChangesSubscription = {
   } | { readonly position: string } | { readonly position: string; readonly cursor: string; readonly id: string };
 };
 export const homeChangesSubscription = (
-  "subscription($since:Position){change:homeTimelineChanges(includeChannelReplies:true since:$since){...on PostAdded{position edge{cursor repostedBy{handle name}node{...Post}}}...on PostRemoved{position cursor id}...on TimelineReset{position}}}" + postFragment + postContentFragment + userFragment + mediaFragment
+  "subscription($since:Position){change:homeTimelineChanges(since:$since){...on PostAdded{position edge{cursor repostedBy{handle name}node{...Post}}}...on PostRemoved{position cursor id}...on TimelineReset{position}}}" + postFragment + postContentFragment + userFragment + mediaFragment
 ) as Operation<HomeChangesSubscription, { readonly since?: string | null }>;
 
 export type PublicPostsSubscription = { readonly edge: { readonly cursor: string; readonly node: Post } };

@@ -5,7 +5,7 @@ import { mediaFragment, pageInfoFragment, postContentFragment, postFragment, typ
 
 export type HashtagTimelineQuery = { readonly page: PostPage };
 export const hashtagTimelineQuery = (
-  "query($tag:String!$first:Int$after:String){page:hashtagTimeline(tag:$tag includeChannels:true first:$first after:$after){...PostPage}}" + postPageFragment + edgeFragment + pageInfoFragment + postFragment + postContentFragment + userFragment + mediaFragment
+  "query($tag:String!$first:Int$after:String){page:hashtagTimeline(tag:$tag first:$first after:$after){...PostPage}}" + postPageFragment + edgeFragment + pageInfoFragment + postFragment + postContentFragment + userFragment + mediaFragment
 ) as Operation<HashtagTimelineQuery, { readonly tag: string; readonly first?: number | null; readonly after?: string | null }>;
 
 export type LikedPostsQuery = { readonly page: PostPage };
@@ -20,5 +20,5 @@ export const bookmarkedPostsQuery = (
 
 export type HashtagPostsSubscription = { readonly edge: { readonly cursor: string; readonly node: Post } };
 export const hashtagPostsSubscription = (
-  "subscription($tag:String!$after:String$since:Position){edge:hashtagTimeline(tag:$tag includeChannels:true after:$after since:$since){cursor node{...Post}}}" + postFragment + postContentFragment + userFragment + mediaFragment
+  "subscription($tag:String!$after:String$since:Position){edge:hashtagTimeline(tag:$tag after:$after since:$since){cursor node{...Post}}}" + postFragment + postContentFragment + userFragment + mediaFragment
 ) as Operation<HashtagPostsSubscription, { readonly tag: string; readonly after?: string | null; readonly since?: string | null }>;

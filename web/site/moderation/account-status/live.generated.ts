@@ -14,20 +14,20 @@ export type RoleAndNoticesQuery = {
   readonly deletedChannels: ReadonlyArray<{ readonly id: string; readonly name: string }>;
 };
 export const roleAndNoticesQuery = (
-  "{viewerRole unreadStanding(includeChannels:true)pendingChannelCount restoredChannels{restoredAt channels{id name}}deletedChannels{id name}}"
+  "{viewerRole unreadStanding pendingChannelCount restoredChannels{restoredAt channels{id name}}deletedChannels{id name}}"
 ) as Operation<RoleAndNoticesQuery, Record<string, never>>;
 
 export type QueueLengthQuery = { readonly moderation: { readonly waiting: number } };
 export const queueLengthQuery = (
-  "{moderation{waiting(includeChannels:true)}}"
+  "{moderation{waiting}}"
 ) as Operation<QueueLengthQuery, Record<string, never>>;
 
 export type AccountStatusChangesSubscription = { readonly change: { readonly unread: number } };
 export const accountStatusChangesSubscription = (
-  "subscription{change:standingChanges{unread(includeChannels:true)}}"
+  "subscription{change:standingChanges{unread}}"
 ) as Operation<AccountStatusChangesSubscription, Record<string, never>>;
 
 export type UnreadNoticeIdsQuery = { readonly standing: { readonly unread: ReadonlyArray<{ readonly id: string }> } };
 export const unreadNoticeIdsQuery = (
-  "{standing(includeChannels:true){unread{id}}}"
+  "{standing{unread{id}}}"
 ) as Operation<UnreadNoticeIdsQuery, Record<string, never>>;

@@ -40,7 +40,7 @@ export type AccountStatusQuery = {
   };
 };
 export const accountStatusQuery = (
-  "query($pass:String){standing(pass:$pass includeChannels:true){handle limited suspended history{...Entry}reports{id at handle reason outcome channel{name}}}}" + entryFragment + evidenceFragment + removalFragment
+  "query($pass:String){standing(pass:$pass){handle limited suspended history{...Entry}reports{id at handle reason outcome channel{name}}}}" + entryFragment + evidenceFragment + removalFragment
 ) as Operation<AccountStatusQuery, { readonly pass?: string | null }>;
 
 export type UnreadNoticesQuery = {
@@ -58,12 +58,12 @@ export type UnreadNoticesQuery = {
   };
 };
 export const unreadNoticesQuery = (
-  "{standing(includeChannels:true){unread{id at kind measures rule words post{isMessage}channel{name measures}}}}"
+  "{standing{unread{id at kind measures rule words post{isMessage}channel{name measures}}}}"
 ) as Operation<UnreadNoticesQuery, Record<string, never>>;
 
 export type MarkNoticesReadMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
 export const markNoticesReadMutation = (
-  "mutation{result:markStandingRead(includeChannels:true){userErrors{...UserError}}}" + userErrorFragment
+  "mutation{result:markStandingRead{userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<MarkNoticesReadMutation, Record<string, never>>;
 
 export type AppealMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };

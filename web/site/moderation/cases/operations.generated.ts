@@ -65,7 +65,7 @@ export type QueueQuery = {
   }>;
 };
 export const queueQuery = (
-  "{moderation{waiting(includeChannels:true)cases(first:50){...QueuedCase}channelCases(first:50){...QueuedChannel}appeals(includeChannels:true){...Appeal}}applications{id handle reason createdAt}}" + queuedCaseFragment + queuedChannelFragment + appealFragment + moderatedUserFragment + evidenceFragment + reportedProfileFragment + entryFragment + removalFragment
+  "{moderation{waiting cases(first:50){...QueuedCase}channelCases(first:50){...QueuedChannel}appeals{...Appeal}}applications{id handle reason createdAt}}" + queuedCaseFragment + queuedChannelFragment + appealFragment + moderatedUserFragment + evidenceFragment + reportedProfileFragment + entryFragment + removalFragment
 ) as Operation<QueueQuery, Record<string, never>>;
 
 export type CaseQuery = {

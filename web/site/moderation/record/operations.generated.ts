@@ -39,5 +39,5 @@ export const entryFragment = "fragment Entry on RecordEntry{id at kind handle by
 
 export type RecordQuery = { readonly moderation: { readonly record: ReadonlyArray<Entry> } };
 export const recordQuery = (
-  "query($first:Int!$after:ID){moderation{record(first:$first after:$after includeChannels:true){...Entry}}}" + entryFragment + evidenceFragment + removalFragment
+  "query($first:Int!$after:ID){moderation{record(first:$first after:$after){...Entry}}}" + entryFragment + evidenceFragment + removalFragment
 ) as Operation<RecordQuery, { readonly first: number; readonly after?: string | null }>;

@@ -10,7 +10,7 @@ import { requestPreview } from '../../link-previews/request.ts';
 import type { ReplyRule } from '../../threads/events.ts';
 import type { CreatePost } from '../commands.ts';
 import type { PostDetails } from '../details.ts';
-import { normalizeText, parsePostOptions, type PostOptions } from '../input.ts';
+import { normalizeText, parsePostOptions, type PostOptions, type PostVisibility } from '../input.ts';
 import type { PostResult } from '../result.ts';
 import { draftOfNewPost, findDefaultAudience, sendPostCommand, type PostDraft } from '../rule.ts';
 import { resolveQuoteTarget, resolveReplyTarget, resolveChannelTarget, inheritAudience } from '../targets.ts';
@@ -23,8 +23,10 @@ import { parseClientCommandId } from '../../../../gateway/send-command.ts';
 import { externalIdRule, parseExternalId } from '../../../identity/external-users/external-id.ts';
 import { externalPostId } from '../external-ids.ts';
 
-export interface CreatePostInput extends PostOptions, IdempotentInput {
+export interface CreatePostInput extends Omit<PostOptions, 'visibility'>, IdempotentInput {
   readonly text: string;
+  /** `CHANNEL` lets a reply repeat its parent's value. It does not put a post into a channel. */
+  readonly visibility?: PostVisibility | 'CHANNEL' | null;
   /** The id of the post to reply to. */
   readonly inReplyTo?: string | null;
   /** The ids of thread participants who should not be notified about this reply. */
@@ -120,7 +122,8 @@ export async function preparePost(context: Context, input: CreatePostInput): Pro
   checkStorable(input.text, 'text');
   const text = normalizeText(input.text, context);
   const replyRestriction = parseReplyRestriction(input);
-  const options = parsePostOptions(input);
+  const visibility = input.visibility === 'CHANNEL' ? null : (input.visibility ?? null);
+  const options = parsePostOptions({ ...input, visibility });
   const data = parseServerData(context, input.data ?? undefined);
 
   const topics = parseTopics(context, input.topics ?? undefined);
@@ -130,6 +133,8 @@ export async function preparePost(context: Context, input: CreatePostInput): Pro
   if (!parent.ok) return parent;
   const channel = await resolveChannelTarget(context, { ...input, visibility: options.visibility }, parent);
   if (!channel.ok) return channel;
+  if (input.visibility === 'CHANNEL' && !channel.reference && !parent.failureUnlessRetry)
+    throw badUserInput('The visibility CHANNEL needs "channel", or a parent that is in a channel.');
   const poll = input.poll && parsePoll(input.poll, clock);
   const quoted = await resolveQuoteTarget(context, input.quote);
   if (!quoted.ok) return quoted;
@@ -138,7 +143,7 @@ export async function preparePost(context: Context, input: CreatePostInput): Pro
 
   const details: PostDetails = {
     ...options,
-    ...(!isCustomAudience(options.visibility) && inheritAudience(parent, input.visibility)),
+    ...(!isCustomAudience(options.visibility) && inheritAudience(parent, visibility)),
     ...(listed ? { mentions: listed.mentions } : await resolveMentions(context, text, channel.reference)),
     ...(topics && { topics }),
     ...(replyRestriction && { answers: replyRestriction }),
@@ -149,7 +154,7 @@ export async function preparePost(context: Context, input: CreatePostInput): Pro
     ...(attached.media.length > 0 && { media: attached.media }),
   };
   // This applies only if neither the details nor a channel state a narrower audience.
-  const followersOnly = input.visibility === 'PUBLIC' ? false : parent.restrictedTo !== undefined || (await findDefaultAudience(context));
+  const followersOnly = visibility === 'PUBLIC' ? false : parent.restrictedTo !== undefined || (await findDefaultAudience(context));
   const command: CreatePost = {
     type: 'CreatePost',
     postId: newPostId(clock, random),
@@ -157,7 +162,7 @@ export async function preparePost(context: Context, input: CreatePostInput): Pro
     ...(parent.reference && { inReplyTo: parent.reference }),
     ...(Object.keys(details).length > 0 && { details }),
     ...(followersOnly !== undefined && { closed: followersOnly }),
-    ...(input.quotePolicy && input.visibility !== 'FOLLOWERS' && { quotePolicy: input.quotePolicy }),
+    ...(input.quotePolicy && visibility !== 'FOLLOWERS' && { quotePolicy: input.quotePolicy }),
     ...(channel.reference && { channel: channel.reference }),
     ...((quoted.failureUnlessRetry ?? channel.failureUnlessRetry) && { quotesNothing: true }),
   };

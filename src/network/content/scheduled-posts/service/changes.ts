@@ -4,12 +4,13 @@ import type { Context } from '../../../model/context.ts';
 import type { Result } from '../../../model/result.ts';
 import { claimAttachments, type MediaInput } from '../../../instance/media/service/claim.ts';
 import { parsePoll, type PollInput } from '../../polls/input.ts';
-import { parsePostOptions, type PostOptions } from '../../posts/input.ts';
+import { parsePostOptions, type PostOptions, type PostVisibility } from '../../posts/input.ts';
 import { type PostDetails, visibilityNameOf } from '../../posts/details.ts';
 import { isCustomAudience } from '../../../model/values/audience.ts';
 
 /** The parts of a scheduled post besides its time and text. An omitted field keeps its value, and null removes it. */
-export interface DetailChanges extends Pick<PostOptions, 'contentWarning' | 'sensitive' | 'visibility'> {
+export interface DetailChanges extends Pick<PostOptions, 'contentWarning' | 'sensitive'> {
+  readonly visibility?: PostVisibility | 'CHANNEL' | null;
   readonly poll?: PollInput | null;
   readonly media?: readonly MediaInput[] | null;
 }
@@ -31,7 +32,8 @@ export async function applyChanges(
   } = before;
   // A content warning makes a post sensitive, so removing the warning also removes the flag.
   const { contentWarning = oldWarning, sensitive = wasSensitive === true && oldWarning === null } = changes;
-  const visibility = changes.visibility ?? visibilityNameOf(before);
+  if (changes.visibility === 'CHANNEL' && !before.channel) throw badUserInput('A scheduled post cannot move into a channel.');
+  const visibility = changes.visibility && changes.visibility !== 'CHANNEL' ? changes.visibility : visibilityNameOf(before);
   const keepsAudience = isCustomAudience(oldVisibility);
   const options = parsePostOptions({ contentWarning, sensitive, visibility });
   if (keepsAudience && visibility !== visibilityNameOf(before) && options.visibility !== oldVisibility)

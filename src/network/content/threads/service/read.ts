@@ -18,30 +18,21 @@ import type { ThreadLine } from '../../../model/rows/thread-line.ts';
 import { loadThreadState, type ThreadState } from '../state.ts';
 import { listedParents } from './replies.ts';
 
-/** The most ancestors or descendants that one call returns. */
-const postsMax = 4_096;
-
 /** The most lines that one call returns. Lines include placeholders for posts that are deleted or hidden from the viewer. */
 const linesMax = 500;
 
 /** The nearest ancestors of a post, ending with its parent. */
-export function listAncestors({ services, viewerId }: Context, post: PostRow, count = postsMax): MaybePromise<readonly PostRow[]> {
+export function listAncestors({ services, viewerId }: Context, post: PostRow, count: number): MaybePromise<readonly PostRow[]> {
   return post.inReplyTo === null ? [] : readAncestors(services.database, services.logId, viewerId, post.id, count);
 }
 
-/** All replies below a post, depth first, with older replies before newer ones. */
-export async function listDescendants(
-  context: Context,
-  post: PostRow,
-  { first, skip }: { readonly first?: number | null; readonly skip?: number | null },
-): Promise<readonly PostRow[]> {
-  if (!first || first < 1 || first > postsMax) throw badUserInput(`"first" must be from 1 to ${postsMax}, not ${first}.`);
-  if (skip && skip < 0) throw badUserInput(`"skip" must be 0 or more, not ${skip}.`);
+/** The first replies below a post, depth first, with older replies before newer ones. */
+export async function listDescendants(context: Context, post: PostRow, count: number): Promise<readonly PostRow[]> {
   const { services, loaders, viewerId } = context;
   if (needsBackfill(context, post)) await services.fediverse?.backfillThread(context, post);
   // Most posts have no replies.
   if ((await loaders.cache?.withCounts(post))?.replyCount === 0) return [];
-  return readDescendants(services.database, services.logId, viewerId, post.id, skip ?? 0, first);
+  return readDescendants(services.database, services.logId, viewerId, post.id, count);
 }
 
 export async function listAncestorLines(context: Context, { id, inReplyTo }: PostRow): Promise<ThreadLine[]> {

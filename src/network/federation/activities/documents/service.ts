@@ -65,7 +65,11 @@ export async function getCollection(
 
 /** Some servers show a new follower the outbox, so it has nothing imported and nothing from before federation. */
 async function listRecentPosts(services: FederatingServices, user: UserRow): Promise<PostRow[]> {
-  const { edges } = await getUserTimeline(contextFor(services, null), user.id, { first: outboxSize, reposts: false });
+  const { edges } = await getUserTimeline(contextFor(services, null), user.id, {
+    first: outboxSize,
+    reposts: false,
+    includeChannels: false,
+  });
   return edges.map(({ node }) => node).filter((post) => !isImported(post) && post.position.commit > services.federation.firstCommit);
 }
 

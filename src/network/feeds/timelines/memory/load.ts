@@ -41,6 +41,7 @@ export async function loadTimelineIndex(
 ): Promise<TimelineIndex> {
   const checkpoint = await findCheckpoint(db, live);
   const index = new TimelineIndex(positionOrNull(log.id, checkpoint?.place ?? null), checkpoint?.generation);
+  index.hasChannels = (await db.query({ text: `select from ${live}.channels limit 1` })).length > 0;
   await loadRelations(db, index, rowsOf);
   await loadHistoryOwners(db, index, rowsOf);
   await loadEntries(db, log.id, index, index.memoryLimit(bytesMax, postsBytesMax), rowsOf);

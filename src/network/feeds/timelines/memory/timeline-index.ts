@@ -29,6 +29,8 @@ export class TimelineIndex {
   readonly publicEntries = new EntryLists(this.#store);
   /** Imported history is not kept in memory, so PostgreSQL serves the later pages of these profiles and channels. */
   readonly ownersWithHistory = new Set<UserId>();
+  /** Whether the site has ever had a channel. */
+  hasChannels = false;
   readonly fetchedDates = new FetchedDates(this.relations);
   /** The generation of the tables that it was loaded from. A replay starts a new one. */
   readonly generation: string | undefined;
@@ -104,6 +106,8 @@ export class TimelineIndex {
       this.entries.removeReposts(event.postId, this.relations.numberOf(user));
     } else if (event.type === 'ProfileChanged') {
       this.#authors.change(this.relations.numberOf(user), profileChanges(event));
+    } else if (event.type === 'ChannelCreated') {
+      this.hasChannels = true;
     } else if (event.type === 'JoinDateSet') {
       this.#authors.change(this.relations.numberOf(user), { createdAt: event.joinedAt });
     } else if (event.type === 'RemoteActorChanged') {

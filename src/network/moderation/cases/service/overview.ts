@@ -23,7 +23,8 @@ export interface RecordInput extends ListInput {
 }
 
 /** Counts what the viewer can act on: cases, appeals and requests to join. */
-export async function countPendingItems(context: Context, { includeChannels }: ChannelChoice): Promise<number> {
+export async function countPendingItems(context: Context, choice: ChannelChoice): Promise<number> {
+  const includeChannels = choice.includeChannels ?? true;
   const { services } = context;
   const viewerId = await requireReviewer(context);
   const cases = await countCases(services.database, viewerId);

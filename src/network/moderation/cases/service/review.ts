@@ -105,7 +105,8 @@ export async function getLastDecisionId(context: Context, userId: UserId): Promi
 /** Moderators see no more of their own history than any other user does. */
 export async function listAccountHistory(context: Context, userId: UserId): Promise<RecordEntry[]> {
   const viewerId = await requireReviewer(context);
-  return (userId === viewerId ? readNotices : readHistory)(context.services.database, userId);
+  const { database } = context.services;
+  return userId === viewerId ? readNotices(database, userId, { includeChannels: false }) : readHistory(database, userId);
 }
 
 async function findCase(context: Context, viewerId: UserId, input: CaseInput): Promise<Case | undefined> {

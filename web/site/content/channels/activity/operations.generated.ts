@@ -25,7 +25,7 @@ export type JoinedChannel = ListedChannel & {
     } | null;
   } | null;
 };
-export const joinedChannelFragment = "fragment JoinedChannel on Channel{...ListedChannel viewerOptions{hideFromHome}viewerActivity{unreadCount(includeReplies:true)latestPost{createdAt text contentWarning sensitive viewerFilters{title action contexts}media{description}author{name}}}}";
+export const joinedChannelFragment = "fragment JoinedChannel on Channel{...ListedChannel viewerOptions{hideFromHome}viewerActivity{unreadCount latestPost{createdAt text contentWarning sensitive viewerFilters{title action contexts}media{description}author{name}}}}";
 
 export type JoinedChannelsQuery = {
   readonly page: {

@@ -1,0 +1,42 @@
+// The deliberate differences from the recorded releases. The changelog has an upgrade step for each. README.md describes the exports.
+
+export const removed = ['Post.ancestors', 'Post.thread', 'Query.registrationOpen', 'Suggestion.reason', 'SuggestionReason'];
+
+const line = '{ id parentId post { id } }';
+const fewerKinds = 'includeRecords: false, includeChannels: false, includeModeration: false';
+
+/** A request that relied on a former default passes `false`, so that its recorded response is still compared in full. */
+const rewrites = [
+  [' ancestors { id } thread { id }', ` ancestors: linesAbove ${line} thread: linesBelow(first: 100) ${line}`],
+  ['about { joining } registrationOpen', 'about { joining }'],
+  ['tag: hashtagTimeline(tag: "starlings")', 'tag: hashtagTimeline(tag: "starlings", includeChannels: false)'],
+  ['without: search(', 'without: search(includeChannels: false, '],
+  ['{ viewer { name posts {', '{ viewer { name posts(includeChannels: false) {'],
+  ['{ homeTimeline(first: 50) { edges { node { id } } } media:', '{ homeTimeline(first: 50, includeChannelReplies: false) { edges { node { id } } } media:'],
+  ['{ notifications(first: 30, includeRecords: true)', '{ notifications(first: 30, includeChannels: false)'],
+  ['without: notifications(', `without: notifications(${fewerKinds}, `],
+  ['{ unreadNotifications storageUse', `{ unreadNotifications(${fewerKinds}) storageUse`],
+  [/^GET \/events\/notifications\?limit=1000$/, '$&&includeChannels=false&includeModeration=false'],
+  ['withoutChannels: appeals', 'withoutChannels: appeals(includeChannels: false)'],
+  ['without: standing', 'without: standing(includeChannels: false)'],
+];
+
+export const rewriteQuery = (text) => rewrites.reduce((result, [before, after]) => result.replace(before, after), text);
+
+export function acceptDifference(_set, _step, path, expected, actual) {
+  // `About.joining` is in the same response.
+  if (path === '.registrationOpen') return actual === undefined;
+  if (path.endsWith('.visibility')) return actual === 'CHANNEL' && (expected === 'UNLISTED' || expected === 'FOLLOWERS');
+  if (path === '.post.ancestors') return haveSameIds(expected, actual.slice(actual.findLastIndex(({ post }) => !post) + 1));
+  if (path === '.post.thread') return haveSameIds(expected, withoutCutBranches(actual));
+  return false;
+}
+
+/** `Post.thread` omitted each placeholder and everything below it. */
+function withoutCutBranches(lines) {
+  const cut = new Set();
+  for (const { id, parentId, post } of lines) if (!post || cut.has(parentId)) cut.add(id);
+  return lines.filter(({ id }) => !cut.has(id));
+}
+
+const haveSameIds = (posts, lines) => posts.map(({ id }) => id).join() === lines.map(({ id }) => id).join();
