@@ -1,5 +1,5 @@
 import { createReadStream } from 'node:fs';
-import { stat } from 'node:fs/promises';
+import { readFile, stat } from 'node:fs/promises';
 import { buffer } from 'node:stream/consumers';
 import { limits } from '../../config/limits.ts';
 import { ImportStopped } from '../../network/integration/import/importer.ts';
@@ -9,7 +9,7 @@ import { findArchives } from '../folders/find-archives.ts';
 import { openFolder } from '../folders/open-folder.ts';
 import type { ReaderInput } from './protocol.ts';
 import { readAccountList } from '../../text/account-list.ts';
-import { encodingOf } from '../../text/decoder.ts';
+import { decodeFile, encodingOf } from '../../text/decoder.ts';
 import { csvParser } from '../text/rows.ts';
 
 /** Enough for a header below a few titles. The bytes are read as they are, so that a compressed list is not accepted. */
@@ -30,6 +30,7 @@ export async function identifyUpload(
     const beginning = new TextDecoder(encodingOf(bytes)).decode(bytes);
     if (readAccountList(beginning, csvParser).kind !== 'follows') throw new ImportStopped('unrecognized');
     if ((await stat(path)).size > limits.ownImportListBytesMax) throw new ImportStopped('too-complex');
+    if (decodeFile(await readFile(path)) === undefined) throw new ImportStopped('encoding');
     return { follows: path, server: server ?? host };
   }
   const [archive, ...others] = await findArchives(root, signal).catch(() => []);

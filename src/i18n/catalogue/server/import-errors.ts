@@ -25,6 +25,14 @@ export const importErrorTexts = {
     ja: 'ファイルが不完全、破損、または暗号化されています。もう一度ダウンロードし、そのままアップロードしてください。',
     ar: 'الملف ناقص أو تالف أو مشفّر. نزّله من جديد وارفعه دون تغيير.',
   },
+  'error.importEncoding': {
+    en: 'This file is not UTF-8 text. Save it again as “CSV UTF-8”.',
+    de: 'Diese Datei ist kein UTF-8-Text. Speichere sie erneut als „CSV UTF-8“.',
+    es: 'Este archivo no es texto UTF-8. Guárdalo de nuevo como «CSV UTF-8».',
+    fr: 'Ce fichier n’est pas du texte UTF-8. Enregistre-le à nouveau au format « CSV UTF-8 ».',
+    ja: 'このファイルは UTF-8 のテキストではありません。「CSV UTF-8」形式で保存し直してください。',
+    ar: 'هذا الملف ليس نصًا بترميز UTF-8. احفظه مرة أخرى بتنسيق «CSV UTF-8».',
+  },
   'error.importTooComplex': {
     en: 'The file contains more data than can be imported here. Ask the site’s admin to import it for you.',
     de: 'Die Datei enthält mehr Daten, als sich hier importieren lassen. Bitte den Admin, sie für dich zu importieren.',

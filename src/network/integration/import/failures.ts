@@ -4,6 +4,7 @@ import { serverMessage } from '../../../i18n/server-message.ts';
 export const failureMessages = {
   unrecognized: serverMessage('error.importUnrecognized'),
   damaged: serverMessage('error.importDamaged'),
+  encoding: serverMessage('error.importEncoding'),
   'too-complex': serverMessage('error.importTooComplex'),
   'no-space': serverMessage('error.importNoSpace'),
   'storage-quota': serverMessage('error.importStorageQuota'),
