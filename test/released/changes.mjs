@@ -23,9 +23,11 @@ const rewrites = [
 
 export const rewriteQuery = (text) => rewrites.reduce((result, [before, after]) => result.replace(before, after), text);
 
-export function acceptDifference(_set, _step, path, expected, actual) {
+export function acceptDifference(set, _step, path, expected, actual) {
   // `About.joining` is in the same response.
   if (path === '.registrationOpen') return actual === undefined;
+  // The total counts the events of the upgrade, which no longer exempts the accounts of 0.1.0 from rate limits.
+  if (path === '.statistics.amount') return set === 'v3' && expected === 139 && actual === 144;
   if (path.endsWith('.visibility')) return actual === 'CHANNEL' && (expected === 'UNLISTED' || expected === 'FOLLOWERS');
   if (path === '.post.ancestors') return haveSameIds(expected, actual.slice(actual.findLastIndex(({ post }) => !post) + 1));
   if (path === '.post.thread') return haveSameIds(expected, withoutCutBranches(actual));

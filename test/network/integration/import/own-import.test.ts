@@ -210,7 +210,7 @@ describe('formats', () => {
       ['unrecognized', gzipSync(followList('ada'))],
       ['unrecognized', await zipped({ 'ada/outbox.json': outbox('ada'), 'ben/outbox.json': outbox('ben') })],
       ['damaged', (await mastodon([{ content: 'Cut' }])).subarray(0, 80)],
-      ['encoding', Buffer.from('Account address,Note\nada@example.org,Café\n', 'latin1')],
+      ['encoding', Buffer.from('Account address,Show boosts\nada@café.example,true\n', 'latin1')],
       ['too-complex', await zipped({ 'outbox.json': Buffer.alloc(limits.importZipRatioFromBytes + 1, ' ') })],
     ] as const;
     for (const [code, file] of files) {
