@@ -350,8 +350,11 @@ test('a filtered home timeline shows a member the secrets that the crawl looks f
 });
 
 test('an author who was expelled is not notified about the reactions to their post', async () => {
-  const { notifications } = await readerOf('expelled').ask('{ notifications { edges { node { actor { handle } } } } }');
-  expect(notifications.edges).toEqual([{ node: { actor: { handle: 'ada' } } }]);
+  const { notifications } = await readerOf('expelled').ask('{ notifications { edges { node { kind actor { handle } } } } }');
+  expect(notifications.edges.map(({ node }: { node: object }) => node)).toEqual([
+    { kind: 'MENTION', actor: { handle: 'ada' } },
+    { kind: 'CHANNEL_POST_REMOVED', actor: { handle: 'expelled' } },
+  ]);
 });
 
 test('staff learn who wrote a post only from a report, and still find that user after it is closed', async () => {

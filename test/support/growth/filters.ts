@@ -46,7 +46,7 @@ export async function growOpenChannels({ ids, direct }: Site, step: Step): Promi
 
 const edges = '{ edges { cursor node { __typename } } }';
 const filters = { media: 'onlyMedia: true', topic: 'topic: "fresco"', 'media and a common topic': 'onlyMedia: true, topic: "paint"' };
-const profile = (handle: string, more = '') => `user(handle: "${handle}") { posts(${more}) ${edges} }`;
+const profile = (handle: string, more = 'first: 20') => `user(handle: "${handle}") { posts(${more}) ${edges} }`;
 
 export const filterProbes: readonly Probe[] = [
   ...Object.entries(filters).flatMap(([name, filter]) => [
