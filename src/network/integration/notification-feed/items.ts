@@ -4,7 +4,7 @@ import { apiError } from '../../../gateway/errors.ts';
 import { toIsoTime } from '../../../platform/iso-time.ts';
 import { Semaphore } from '../../../platform/semaphore.ts';
 import { type Queryable, plainArray } from '../../../projections/postgres/database.ts';
-import { notificationId, type NotificationKind, type NotificationRow } from '../../feeds/notifications/notification.ts';
+import { isUnread, notificationId, type NotificationKind, type NotificationRow } from '../../feeds/notifications/notification.ts';
 import { findNotifications } from '../../feeds/notifications/queries.ts';
 import type { Candidate } from '../../feeds/notifications/recipients.ts';
 import { shouldNotify } from '../../messaging/direct-messages/policy.ts';
@@ -117,7 +117,8 @@ async function loadNotifications({ database, numericIds }: ItemPorts, candidates
   // The read model can briefly move backwards when a replay replaces its tables.
   if (position === null || comparePositions(position, last) < 0) throw apiError('NOT_CAUGHT_UP');
   for (const [index, row] of notifications.entries()) {
-    if (row === null || row.isQuiet) continue;
+    // A post that has been read ends its series, so each of them would count as a first one.
+    if (row === null || row.isQuiet || (row.seriesId && !isUnread(row))) continue;
     const { kind, actor, postId, channel } = row;
     const record = row.record ? { ...row.record, data: decodeData(row.record.data) } : null;
     found.set(candidates[index]!, {

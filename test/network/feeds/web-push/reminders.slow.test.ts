@@ -77,6 +77,19 @@ test('the notification feed has the first reply of each hour of a series', async
   expect(listed).toEqual([0, 70, 130]);
 });
 
+test('the notification feed omits the posts that were read before its consumer got to them', async () => {
+  const { ann, ben, post } = await openClub('INVITATION');
+  const { next } = await readNotificationPage(site.system.urls[0], 'after=now');
+  const { id } = (await ann.ask('{ viewer { id } }')).viewer;
+  const countListed = async () =>
+    (await readNotificationPage(site.system.urls[0], `after=${next}&groupThreads=true`)).notifications.filter(({ userId }) => userId === id)
+      .length;
+  for (const text of ['one', 'two', 'three']) await post(ben, text);
+  expect(await countListed()).toBe(1);
+  await ann.ask('mutation { markAllChannelsRead { __typename } }');
+  expect(await countListed()).toBe(0);
+});
+
 test('a busy channel alerts once and its managers always, and reading a post reads its notification', async () => {
   const { manager, ann, ben, post } = await openClub('INVITATION');
   const [pushes, olderPushes] = [(await subscribe(ann)).bodies, (await subscribe(manager, {})).bodies];
