@@ -283,6 +283,7 @@ export async function previewImport(request: ImportFiles, context: CheckContext)
     absent: [],
     leftOut: sumByReason(leftOut),
     examples: examplesByReason(leftOut),
+    ...(files.excluded.hasRows && { skippedMayExist: true }),
     ...noticesAbout(files),
   };
 }

@@ -53,6 +53,8 @@ export function* previewLines(preview: Preview, args: ImportFlags): Generator<st
   if (locked) yield `Would make ${counted(locked, 'account')} private, to match the archive or to protect followers-only posts.`;
   if (narrowed) yield `${describeNarrowed(narrowed)} They would be followers-only, unless this site is members-only too.`;
   yield* itemized('Would skip', leftOut, examples);
+  if (preview.skippedMayExist)
+    yield "If an earlier import created a post from a row that is now private, that post would become followers-only permanently, and its author's account private.";
   if (leftOut.some(({ what }) => what === skipReasons.tooLong))
     yield `A dry run assumes the default post length of ${limits.postGraphemesMax} characters for posts that are dated today. The import uses your site's.`;
   yield* ignoredLines('Would ignore', preview);
