@@ -1,4 +1,4 @@
-import { onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { probe } from '../network/extension/probe.ts';
 import { useProbeSystem } from '../network/extension/probe-system.ts';
 import { findBrowser } from '../support/browser.ts';
@@ -23,3 +23,25 @@ test.skipIf(chromium === undefined)('the site shows why a rule refused a post, a
     await window.getByRole('article').filter({ hasText: 'Buy' }).getByText(message).waitFor();
   }
 });
+
+test.skipIf(chromium === undefined)(
+  'the site lists the notifications of records, by post or alone (skipped without Chromium)',
+  async () => {
+    const windows = await openWindows();
+    onTestFinished(() => windows.close());
+    const window = await windows.open();
+    const { id: postId } = await site.ada.post('A morning run');
+    const { id: notify } = (await site.ada.ask('{ viewer { id } }')).viewer;
+    async function notifyAda(record: object): Promise<void> {
+      probe.resolve = (_, __, { createRecord }) => createRecord({ collection: 'cheers', key: 'alone', notify, ...record });
+      await site.bob.ask('mutation { extProbe { position } }');
+    }
+    await notifyAda({ key: 'run', postId });
+    await window.logInWithToken(site.system.urls[0], site.ada.token);
+    await window.goto(`${site.system.urls[0]}/notifications`);
+    const rows = window.getByRole('article').filter({ hasText: 'Activity from bob' });
+    await rows.getByText('A morning run').waitFor();
+    await notifyAda({});
+    await expect.poll(() => rows.count()).toBe(2);
+  },
+);

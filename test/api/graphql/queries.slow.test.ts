@@ -285,7 +285,7 @@ describe('the number of SQL statements', () => {
       'find-checkpoint',
       'find-checkpoint',
       expect.stringMatching(/^user-timelines .* last/),
-      'user-history true reposts last',
+      'user-history true reposts channels last',
     ]);
   });
 

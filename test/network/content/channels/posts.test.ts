@@ -37,11 +37,11 @@ test('a post reaches the members and nobody else, and its replies and edits stay
   expect((await download(first.media[0]!.url.split('?')[0]!)).status).toBe(404);
   expect(
     await manager.ask(
-      `{ user(handle: "${ann.handle}") { postCount posts { edges { cursor } } } hashtagTimeline(tag: "plan") { edges { cursor } } }`,
+      `{ user(handle: "${ann.handle}") { postCount posts { edges { node { id } } } } hashtagTimeline(tag: "plan") { edges { node { id } } } }`,
     ),
   ).toEqual({
-    user: { postCount: 0, posts: { edges: [] } },
-    hashtagTimeline: { edges: [] },
+    user: { postCount: 0, posts: { edges: [{ node: { id: first.id } }] } },
+    hashtagTimeline: { edges: [{ node: { id: first.id } }] },
   });
 });
 

@@ -184,7 +184,7 @@ test('a restoration replaces the notification of the removal, and a series alert
 
   await manager.act('removePost', `id: "${first}"`);
   await ann.act('deletePost', `id: "${second}"`);
-  expect((await moderationNoticesOf(ann)).slice(1)).toEqual([restored('Three')]);
+  expect((await moderationNoticesOf(ann)).slice(2)).toEqual([restored('Three')]);
   expect((await channelNotificationsOf(ann))[0]).toBe(`CHANNEL_POST_REMOVED ${ann.handle}`);
 });
 

@@ -209,7 +209,7 @@ test('a cached post without replies, and its author, need no query', async () =>
     user(handle: "cleo") { followerCount viewerFollows } }`;
   await eventually(async () => {
     fast.statements.length = 0;
-    expect(JSON.parse(await ask(fast, ada, query)).data).toMatchObject({ post: { thread: [] }, user: { viewerFollows: true } });
+    expect(JSON.parse(await ask(fast, ada, query)).data).toMatchObject({ post: { linesBelow: [] }, user: { viewerFollows: true } });
     return fast.statements.length === 0;
   }, 'they need no statement');
 });

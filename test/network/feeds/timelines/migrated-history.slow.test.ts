@@ -80,7 +80,7 @@ test.each([
   ['a channel with replies', tab('replies: true'), wholeChannel],
   ['a channel’s media', tab('onlyMedia: true'), soups(2022)],
   ['one’s own posts in channels', query('ownChannelPosts'), wholeChannel],
-  ['a hashtag', query('hashtagTimeline', 'tag: "soup"'), soups(2021, 2019)],
+  ['a hashtag', query('hashtagTimeline', 'tag: "soup" includeChannels: false'), soups(2021, 2019)],
   ['a hashtag with channels', query('hashtagTimeline', 'tag: "soup"'), everywhere],
   ['a search of a channel', query('search', 'type: POSTS text: "soup" channel: "$id"'), wholeChannel],
   ['a search with channels', query('search', 'type: POSTS text: "soup"'), [...everywhere, ...soups(2017)]],
@@ -96,10 +96,10 @@ test.each([
   }
 });
 
-test('history in a channel is in its author’s export, but not on their profile', async () => {
+test('history in a channel is in its author’s export, but not on their profile in a Mastodon app', async () => {
   const { ann } = club;
   const { id } = await ann.app.get(`accounts/lookup?acct=${ann.handle}`);
-  expect([await profileOf(ann), await ann.app.get(`accounts/${id}/statuses`)]).toEqual([[], []]);
+  expect(await ann.app.get(`accounts/${id}/statuses`)).toEqual([]);
   const file = join(await tempDir('history'), 'export.zip');
   await site.system.runOperation({ job: 'export-user', arguments: { handle: ann.handle, file } }, quietOperation);
   expect(readZip(file, 'channel_posts.json')).toContain('2020 ');

@@ -5,7 +5,7 @@ import { eventually } from '../../../support/wait-for.ts';
 /** Subscribes a device. Each call returns its pushes since the previous one, which it knows to be complete once a mention by `other` arrives. */
 export async function watchPushes(pushService: PushService, user: Member, other: Member, more: object) {
   const device = pushService.newDevice((await user.ask('{ webPushKey }')).webPushKey);
-  const input = { ...device.subscription, mentions: true, answers: true, ...more };
+  const input = { ...device.subscription, mentions: true, answers: true, channels: false, ...more };
   await user.ask('mutation ($input: WebPushInput!) { subscribeWebPush(input: $input) { __typename } }', { input });
   async function messages() {
     await other.post(`The end @${user.handle}`);
