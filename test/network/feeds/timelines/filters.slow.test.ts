@@ -115,7 +115,7 @@ describe.each([
     for (const { handle } of network.users) {
       const profile = (args: string) => (page: string) => `parent: user(handle: "${handle}") { page: posts(${args} ${page}) PAGE }`;
       for (const onlyMedia of [false, true]) {
-        const outside = await readAll(viewer, profile(`onlyMedia: ${onlyMedia}`), true, 50);
+        const outside = await readAll(viewer, profile(`onlyMedia: ${onlyMedia} includeChannels: false`), true, 50);
         const inside = inChannels.filter(({ node }) => node.author.handle === handle && (!onlyMedia || node.media.length > 0));
         const all = await readAll(viewer, profile(`onlyMedia: ${onlyMedia}`));
         const textsIn = (edges: Edge[], id: string) => textsOf({ edges: edges.filter(({ node }) => node.channel?.id === id) });

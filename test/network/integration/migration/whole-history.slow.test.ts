@@ -167,7 +167,7 @@ test('a repost takes its place among the posts, and history stays below them', a
   const page = '{ edges { node { text } } }';
   const seen = await as('h', `{ homeTimeline ${page} viewer { posts ${page} } hashtagTimeline(tag: "dish:1") ${page} }`);
   expect(valuesOf(seen.homeTimeline)).toEqual(['h12', 'far', 'h10']);
-  expect(valuesOf(seen.viewer.posts)).toEqual(['far', 'h10', 'h1']);
+  expect(valuesOf(seen.viewer.posts)).toEqual(['h12', 'far', 'h10', 'h3', 'h2', 'h1']);
   for (const list of [seen.hashtagTimeline, (await findChannel('club', `posts ${page}`)).posts])
     expect(valuesOf(list)).toEqual(['h12', 'h3', 'h2']);
   expect([await find('far 2', 'repostCount'), await readFeed()]).toEqual([{ repostCount: 1 }, []]);
