@@ -52,7 +52,7 @@ async function compareGateway({ users, channelIds }: Pick<Summary, 'users' | 'ch
   for (const [index, { handle, token }] of users.entries()) {
     const ask = (field: string) => gql(system.urls[index % 2]!, `{ ${field} }`, {}, token);
     const { viewer, homeTimeline } = await ask('viewer { id } homeTimeline(first: 100) { edges { node { id } } }');
-    const home = await readHomeTimeline(database, logId, viewer.id, range);
+    const home = await readHomeTimeline(database, logId, viewer.id, range, { channelReplies: true });
     expect(idsOf(homeTimeline), `the home timeline of ${handle}`).toEqual(home.rows.map(({ id }) => id));
     for (const channelId of index < 12 ? channelIds : []) {
       const { channel } = await ask(`channel(id: "${channelId}") { posts(replies: true, first: 100) { edges { node { id } } } }`);

@@ -3,7 +3,7 @@ import { live as schema } from '../../network/model/sql/live-schema.ts';
 import { entriesPerOwnerMax } from '../../network/feeds/timelines/memory/entry-lists.ts';
 import { loadTimelineIndex, type TableSource } from '../../network/feeds/timelines/memory/load.ts';
 import { limits } from '../../config/limits.ts';
-import { readHomeTimeline } from '../../network/feeds/timelines/home.ts';
+import { readHomeTimeline, wholeHome } from '../../network/feeds/timelines/home.ts';
 import { readPublicTimeline, readUserTimelines } from '../../network/feeds/timelines/queries.ts';
 import { positionParameter } from '../../events/position.ts';
 import type { Page } from '../../projections/pages.ts';
@@ -35,7 +35,7 @@ export async function compareMemory(
     const owner = viewers[(index + 1) % viewers.length]!.id;
     const [profile] = await readUserTimelines(live, log.id, viewer, [owner], wholeProfile, range);
     const pages = [
-      ['home timeline', homePage(memory, viewer, {}, range), await readHomeTimeline(live, log.id, viewer, range)],
+      ['home timeline', homePage(memory, viewer, wholeHome, range), await readHomeTimeline(live, log.id, viewer, range, wholeHome)],
       [`posts of ${owner}`, profilePage(memory, viewer, owner, wholeProfile, range), profile!],
       ['public timeline', publicPage(memory, viewer, range), await readPublicTimeline(live, log.id, viewer, range)],
     ] as const;

@@ -4,7 +4,7 @@ import { comparePositions, packPosition, type Position } from '../../events/posi
 import { limits } from '../../config/limits.ts';
 import { readUserLists } from '../../network/graph/relationships/user-lists.ts';
 import { readNotifications } from '../../network/feeds/notifications/queries.ts';
-import { readHomeTimeline } from '../../network/feeds/timelines/home.ts';
+import { readHomeTimeline, wholeHome } from '../../network/feeds/timelines/home.ts';
 import type { Queryable } from '../../projections/postgres/database.ts';
 import { compareMemory } from './compare-memory.ts';
 import type { Comparison } from './compare-tables.ts';
@@ -55,7 +55,7 @@ async function readHomeEntries(db: Queryable, logId: LogId, viewer: Viewer) {
   const entries: { readonly position: Position; readonly what: string }[] = [];
   while (entries.length < limits.verifyEntriesPerUserMax) {
     const after = entries.at(-1)?.position;
-    const { rows, hasNextPage } = await readHomeTimeline(db, logId, viewer.id, { ...firstPage, ...(after && { after }) });
+    const { rows, hasNextPage } = await readHomeTimeline(db, logId, viewer.id, { ...firstPage, ...(after && { after }) }, wholeHome);
     for (const { id, author, entry, position } of rows)
       entries.push({ position: entry?.position ?? position, what: `timeline of ${viewer.handle}: post ${id} by ${author.handle}` });
     if (!hasNextPage) break;

@@ -5,6 +5,7 @@ import { canViewPost } from '../../../src/network/visibility/policy.ts';
 import type { LogId } from '../../../src/events/ids.ts';
 import type { Position } from '../../../src/events/position.ts';
 import { findPosts } from '../../../src/network/content/posts/queries.ts';
+import { wholeHome } from '../../../src/network/feeds/timelines/home.ts';
 import { homePage, profilePage, publicPage, type IndexedPage } from '../../../src/network/feeds/timelines/memory/pages.ts';
 import type { TimelineIndex } from '../../../src/network/feeds/timelines/memory/timeline-index.ts';
 import { createTimelineReads } from '../../../src/network/feeds/timelines/reads.ts';
@@ -20,7 +21,7 @@ import type { Scenario } from './scenario.ts';
 
 /** Large enough for the posts of all cases. */
 const range = { take: 'first', count: 1_000 } as const;
-const wholeProfile = { replies: true, reposts: true };
+const outsideChannels = { replies: true, reposts: true };
 
 export async function visibleInSql(
   database: Database,
@@ -31,11 +32,18 @@ export async function visibleInSql(
   const has = ({ rows }: Page<PostRow>) => rows.some(({ id }) => id === postId);
   return surfaces({
     link: (await findPosts(database, logId, [{ id: postId, viewer: viewerId }]))[0] !== null,
-    profile: (await reads.userTimelines(viewerId, [authorId], wholeProfile, range)).some(has),
-    home: viewerId !== null && has(await reads.homeTimeline(viewerId, range)),
+    profile: (await reads.userTimelines(viewerId, [authorId], outsideChannels, range)).some(has),
+    home: viewerId !== null && has(await reads.homeTimeline(viewerId, range, wholeHome)),
     channel: has(await reads.channelTimeline(viewerId, channelId, 'all', range)),
     public: has(await reads.publicTimeline(viewerId, range)),
   });
+}
+
+/** Whether the author's profile has the post when it includes channels, as it does by default. Only SQL serves such a page. */
+export async function isOnWholeProfile(database: Database, logId: LogId, { postId, authorId, viewerId }: Scenario): Promise<boolean> {
+  const filter = { ...outsideChannels, includesChannels: true };
+  const [page] = await createTimelineReads(database, logId).userTimelines(viewerId, [authorId], filter, range);
+  return page!.rows.some(({ id }) => id === postId);
 }
 
 /** There is no fallback here: a page that memory leaves to PostgreSQL counts as empty. */
@@ -47,9 +55,9 @@ export async function visibleInMemory(
   const has = (page: IndexedPage | undefined) => page?.entries.some((entry) => entry.postId === postId) ?? false;
   return surfaces({
     link: (await cache.post(viewerId, postId)) !== null,
-    profile: has(profilePage(index, viewerId, authorId, wholeProfile, range)),
-    home: viewerId !== null && has(homePage(index, viewerId, {}, range)),
-    channel: has(profilePage(index, viewerId, channelId, wholeProfile, range)),
+    profile: has(profilePage(index, viewerId, authorId, outsideChannels, range)),
+    home: viewerId !== null && has(homePage(index, viewerId, wholeHome, range)),
+    channel: has(profilePage(index, viewerId, channelId, outsideChannels, range)),
     public: has(publicPage(index, viewerId, range)),
   });
 }
@@ -80,7 +88,7 @@ export async function subscribe(
   { postId, authorId, channelId, viewerId }: Scenario,
 ): Promise<() => Promise<Surface[]>> {
   const profile = await joined(feed.userTimeline(viewerId, authorId, since));
-  const home = viewerId && (await joined(feed.homeTimeline(viewerId, since)));
+  const home = viewerId && (await joined(feed.homeTimeline(viewerId, since, true, wholeHome)));
   const channel = await joined(feed.userTimeline(viewerId, channelId, since));
   const everyone = await joined(feed.publicTimeline(viewerId, null, since));
   const has = async (stream: PostStream | null) => stream !== null && (await drain(stream)).includes(postId);

@@ -14,7 +14,7 @@ import { replay } from '../../../src/projections/replay/replay.ts';
 import { usePostgres, type Projected } from '../../integration/projections/setup.ts';
 import { createWriter, startTime } from '../../integration/projections/writer.ts';
 import { audienceSteps, cases, type Surface } from './cases.ts';
-import { expectCacheToMatchSql, subscribe, visibleInMemory, visibleInSql } from './read-paths.ts';
+import { expectCacheToMatchSql, isOnWholeProfile, subscribe, visibleInMemory, visibleInSql } from './read-paths.ts';
 import { Scenario } from './scenario.ts';
 
 // Runs the table in cases.ts against every read path, and so against both visibility/sql.ts and visibility/policy.ts.
@@ -27,7 +27,7 @@ const indexBytes = 2 ** 26;
 const clock = { ...systemClock, now: () => startTime, monotonicMs: () => 0 };
 const polling = { interval: 1, timeout: 20_000 };
 
-const results = new Map<string, { readonly scenario: Scenario; readonly seen: Record<string, Surface[]> }>();
+const results = new Map<string, { readonly scenario: Scenario; readonly seen: Record<string, Surface[] | boolean> }>();
 
 beforeAll(async () => {
   const projected = await postgres.project(log, [networkProjection]);
@@ -38,10 +38,13 @@ beforeAll(async () => {
 test.each(Object.entries(cases))('%s', (name, { steps, visible, live }) => {
   // Imported posts are never in the index, and never delivered to subscribers.
   const isImported = steps.some((step) => step.startsWith('author imports'));
+  // A block hides a whole profile, even from a manager.
+  const isBlocked = steps.includes('viewer blocks author') || steps.includes('author blocks viewer');
   const inMemory = visible.filter((surface) => surface === 'link' || !isImported);
   const inTimelines = inMemory.filter((surface) => surface !== 'link');
   expect(results.get(name)!.seen).toEqual({
     sql: visible,
+    wholeProfile: visible.includes('profile') || (visible.includes('channel') && !isBlocked),
     sqlAfterReplay: visible,
     memory: inMemory,
     memoryAfterRestart: inMemory,
@@ -80,6 +83,7 @@ async function observeWhileRunning(projected: Projected): Promise<void> {
     const readResumed = await subscribe(gateway.feed, start, scenario);
     const seen = {
       sql: await visibleInSql(database, log.id, scenario),
+      wholeProfile: await isOnWholeProfile(database, log.id, scenario),
       memory: await visibleInMemory(index, cache(), scenario),
       subscription: await readLive(),
       subscriptionWithoutIndex: await readWithoutIndex(),

@@ -38,6 +38,9 @@ export interface HomeOptions {
 
 export interface HomeFilter extends HomeOptions, PostFilter {}
 
+/** What a request without arguments gets. */
+export const wholeHome: HomeFilter = { channelReplies: true };
+
 /** A repost is omitted if the original is in the same timeline and is less than this much older. */
 export const repostDedupWindowMs = 24 * 3_600_000;
 
