@@ -23,7 +23,7 @@ const rewrites = [
 
 export const rewriteQuery = (text) => rewrites.reduce((result, [before, after]) => result.replace(before, after), text);
 
-export function acceptDifference(set, _step, path, expected, actual) {
+export function acceptDifference(set, step, path, expected, actual) {
   // `About.joining` is in the same response.
   if (path === '.registrationOpen') return actual === undefined;
   // The total counts the events of the upgrade, which no longer exempts the accounts of 0.1.0 from rate limits.
@@ -31,6 +31,7 @@ export function acceptDifference(set, _step, path, expected, actual) {
   if (path.endsWith('.visibility')) return actual === 'CHANNEL' && (expected === 'UNLISTED' || expected === 'FOLLOWERS');
   if (path === '.post.ancestors') return haveSameIds(expected, actual.slice(actual.findLastIndex(({ post }) => !post) + 1));
   if (path === '.post.thread') return haveSameIds(expected, withoutCutBranches(actual));
+  if (set === 'v8' && step === 'the notification feed' && path === '.body.notifications') return lacksOnlyReadPosts(expected, actual);
   return false;
 }
 
@@ -39,6 +40,14 @@ function withoutCutBranches(lines) {
   const cut = new Set();
   for (const { id, parentId, post } of lines) if (!post || cut.has(parentId)) cut.add(id);
   return lines.filter(({ id }) => !cut.has(id));
+}
+
+/** With `groupThreads`, the feed omits the posts of a thread or channel that have been read. The set has three. */
+function lacksOnlyReadPosts(expected, actual) {
+  const keyOf = ({ kind, userId, postId }) => `${kind} ${userId} ${postId}`;
+  const rest = actual.map(keyOf);
+  const gone = expected.filter((item) => keyOf(item) !== rest[0] || !rest.shift());
+  return rest.length === 0 && gone.length === 3 && gone.every(({ kind }) => kind === 'THREAD' || kind === 'POST');
 }
 
 const haveSameIds = (posts, lines) => posts.map(({ id }) => id).join() === lines.map(({ id }) => id).join();

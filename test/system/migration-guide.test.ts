@@ -86,7 +86,7 @@ test.skipIf(!hasPsql)("the guide's steps take a product from its own tables to S
       .request('{ viewer { bio posts { edges { node { text } } } } postByExternalId(externalId: 1) { linesBelow { post { text } } } }');
   const { viewer, postByExternalId } = await read('1');
   expect(viewer.bio).toBe('Says "hi"\n\\o/');
-  expect(valuesOf(viewer.posts)).toEqual(['Brown the butter first.', 'Stew', 'Better soup', 'Old']);
+  expect(valuesOf(viewer.posts)).toEqual(['Brown the butter first.', 'Stew', 'Better soup', 'Rye', 'Old']);
   expect(postByExternalId.linesBelow).toEqual([{ post: null }, { post: { text: 'Below' } }]);
   expect((await read('2')).postByExternalId, 'Ben has left the club').toBeNull();
   await shell('starling verify');

@@ -5,7 +5,7 @@ import { live } from '../../../src/network/model/sql/live-schema.ts';
 import { measureExpiry } from '../../../src/network/moderation/decisions/jobs.ts';
 import type { OperationName } from '../../../src/operations/control/protocol.ts';
 import { copyOfAccount, deletedOnRefetch, limitPagedRequests } from '../../support/federation/mastodon-behaviors.ts';
-import { homePosts, readPost, threadTexts } from '../../support/federation/reads.ts';
+import { homePosts, threadTexts } from '../../support/federation/reads.ts';
 import type { Json } from '../../support/federation/scripted-peer.ts';
 import { useScriptedSite } from '../../support/federation/scripted-site.ts';
 import { quietOperation } from '../../support/moderated-site.ts';

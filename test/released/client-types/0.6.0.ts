@@ -11,6 +11,7 @@ export async function* readNotifications(): AsyncGenerator<string | boolean | un
   for await (const { kind } of server.notifications({ groupThreads: true })) yield kind === 'THREAD';
 }
 
+// oxlint-disable-next-line typescript/no-unnecessary-type-arguments -- 0.6.0 needs it
 export async function* readEvents(types: FeedEventType[]): AsyncGenerator<FeedEvent<FeedEventType> | string> {
   for await (const event of server.events({ types: ['post.restored'] })) yield event.data.postId;
   for await (const event of server.events()) if (event.type === 'post.created') yield event.data.text;

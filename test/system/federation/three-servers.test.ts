@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { readPost, relatedHandles, repliesTo, threadTexts } from '../../support/federation/reads.ts';
+import { relatedHandles, repliesTo, threadTexts } from '../../support/federation/reads.ts';
 import { hasSnac, startSnac } from '../../support/federation/snac.ts';
 import { freeOrigins, startFederatedSystem } from '../../support/federation/system.ts';
 import { signUp, userClient } from '../../support/user-client.ts';

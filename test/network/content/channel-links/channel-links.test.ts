@@ -8,7 +8,7 @@ import { directWrites } from '../../../support/direct-writes.ts';
 import { gql, gqlResponse } from '../../../support/graphql-client.ts';
 import type { Member } from '../../../support/moderated-site.ts';
 import { eventually } from '../../../support/wait-for.ts';
-import { channelNotificationsOf, homeOf, useClubSite } from '../channels/club-site.ts';
+import { homeOf, useClubSite } from '../channels/club-site.ts';
 import { createLink, linkNoticesOf, useLink } from './links.ts';
 import { readNotifications } from '../../../../src/network/feeds/notifications/queries.ts';
 

@@ -89,6 +89,8 @@ export class Copy {
         return (reports.get(data.reportId)!.outcome = 'CLOSED');
       case 'report.resolved':
         return data.reportIds.map((id) => (reports.get(id)!.outcome = data.outcome));
+      default:
+        return undefined;
     }
   }
 
