@@ -54,9 +54,9 @@ export async function expectUpgradedConversation(url: string, { channel, thread,
 
   await newcomer.post('I vote yes', { inReplyTo: thread });
   const notifications = async (user: UserClient) =>
-    (await user.ask('{ notifications(groupThreads: true) { edges { node { kind post { text } } } } }')).notifications.edges.map(
-      ({ node }: { node: { kind: string; post: { text: string } } }) => `${node.kind} ${node.post.text}`,
-    );
+    (
+      await user.ask('{ notifications(kinds: [THREAD, REPLY, CONVERSATION, POST]) { edges { node { kind post { text } } } } }')
+    ).notifications.edges.map(({ node }: { node: { kind: string; post: { text: string } } }) => `${node.kind} ${node.post.text}`);
   await expect.poll(() => notifications(treasurer), patient).toEqual(['THREAD I vote yes']);
   expect(await notifications(chair)).toEqual(['THREAD I vote yes']);
 }
