@@ -1,4 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
+import type { Context } from '../../bin/extension.d.ts';
 import { probe } from '../network/extension/probe.ts';
 import { useProbeSystem } from '../network/extension/probe-system.ts';
 import { findBrowser } from '../support/browser.ts';
@@ -33,7 +34,7 @@ test.skipIf(chromium === undefined)(
     const { id: postId } = await site.ada.post('A morning run');
     const { id: notify } = (await site.ada.ask('{ viewer { id } }')).viewer;
     async function notifyAda(record: object): Promise<void> {
-      probe.resolve = (_, __, { createRecord }) => createRecord({ collection: 'cheers', key: 'alone', notify, ...record });
+      probe.resolve = (_, __, context) => (context as Context).createRecord({ collection: 'cheers', key: 'alone', notify, ...record });
       await site.bob.ask('mutation { extProbe { position } }');
     }
     await notifyAda({ key: 'run', postId });

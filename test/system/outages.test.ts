@@ -78,7 +78,9 @@ test('recovers from a PostgreSQL crash under load without losing or duplicating 
   const writing = writers.map((writer) => writeUntil(() => isDone, writer));
   const errors = new Set<string>();
   const read = async () => {
-    const response = await gqlResponse(node.url, '{ homeTimeline(first: 5) { edges { node { author { handle } } } } }', {}, reader.token);
+    // The timeline can come from memory, but the notifications need PostgreSQL.
+    const query = '{ homeTimeline(first: 5) { edges { node { author { handle } } } } notifications { edges { cursor } } }';
+    const response = await gqlResponse(node.url, query, {}, reader.token);
     for (const error of response.errors) errors.add(`${error.extensions?.code}: ${error.message}`);
     return response;
   };
@@ -88,12 +90,8 @@ test('recovers from a PostgreSQL crash under load without losing or duplicating 
     await eventually(() => acknowledgedPosts(writers).length >= before + 20, 'posts are acknowledged');
     const pid = (await postgresPidOf(data))!;
     process.kill(pid, 'SIGKILL');
-    await eventually(async () => (await read()).errors.length > 0, 'a query fails', 5_000, 1);
-    await eventually(
-      async () => (await postgresPidOf(data)) !== pid && (await read()).errors.length === 0,
-      'PostgreSQL has restarted',
-      30_000,
-    );
+    const hasRestarted = async () => (await read()).errors.length === 0 && ![pid, undefined].includes(await postgresPidOf(data));
+    await eventually(hasRestarted, 'PostgreSQL has restarted', 30_000, 1);
   }
   isDone = true;
   await Promise.all(writing);
