@@ -9,6 +9,7 @@ import { counted } from '../../text/counted.ts';
 const precautionTexts: Partial<Record<EventType, string>> = {
   AccountSuspended: 'suspended',
   PasswordChanged: 'password removed',
+  DeletionCanceled: "a migration's deletion canceled",
   MembersOnlyEnabled: 'members-only access turned on',
   RegistrationModeChanged: 'registration closed',
   OperatorsChanged: 'appointed operators removed',

@@ -201,7 +201,8 @@ export const accountEvents = {
     fields: {},
     affects: ['cache', 'timelines'],
     ifUndone: inChannel(keepChannelStanding, keepStanding),
-    ifLost: 'harmless',
+    // It may have canceled a deferred deletion, which `DeletionCanceled` makes up for.
+    ifLost: { recreate: [] },
   }),
 
   AccountDeleted: defineEvent<AccountDeleted, [true?]>({

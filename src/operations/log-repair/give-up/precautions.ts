@@ -62,16 +62,22 @@ export async function findPrecautions(lost: readonly LostCommit[], types: readon
   return additions;
 }
 
-/** Also removes a password that is older than `unknownCommit`, which may have replaced it. */
+/**
+ * Also removes a password that is older than `unknownCommit`, which may have replaced it, and cancels a deferred deletion, as the lost
+ * commit may have done.
+ */
 export async function closeAccount(stream: StreamName, unknownCommit: number, log: EventLog): Promise<Addition[]> {
-  let [isSuspended, hasOldPassword] = [false, false];
+  let [isSuspended, hasOldPassword, awaitsDeletion] = [false, false, false];
   for await (const batch of log.read(stream))
     for (const { commit, events } of batch)
       for (const event of events) {
         if (event.type === 'AccountSuspended' || event.type === 'AccountRestored') isSuspended = event.type === 'AccountSuspended';
+        if (event.type === 'DeletionDeferred' && !event.postId) awaitsDeletion = true;
+        if (event.type === 'AccountRestored' || event.type === 'DeletionCanceled') awaitsDeletion = false;
         if ('passwordHash' in event) hasOldPassword = commit < unknownCommit && event.passwordHash !== noPassword;
       }
   const events: DomainEvent[] = isSuspended ? [] : [{ type: 'AccountSuspended' }];
   if (hasOldPassword) events.push({ type: 'PasswordChanged', passwordHash: noPassword });
+  if (awaitsDeletion) events.push({ type: 'DeletionCanceled' });
   return events.map((event) => ({ stream, event }));
 }

@@ -250,6 +250,7 @@ test.for([
   ['SessionsEnded', 'SessionsEnded', ['AccountSuspended']],
   ['PostScheduled', 'ScheduledPostCanceled', ['AccountSuspended']],
   ['WordMuted', 'WordMuted', []],
+  ['DeletionCanceled', 'DeletionCanceled', ['DeletionCanceled']],
 ] as const)('a lost %s is made up for by %s, or by %j if a table is damaged', async ([type, recreated, precautions]) => {
   const log = await logOf(site.history.commits);
   const { database, reach } = await postgres.project(log);
@@ -265,9 +266,20 @@ test.for([
     ['users', 'sessions_from'],
     ['scheduled_posts', 'revision'],
     ['muted_words', 'word'],
+    ['deferred_deletions', 'owner_id'],
   ])
     await database.query({ text: `alter table ${readModels.network.schema}.${table} rename ${column} to damaged` });
   expect(await appended()).toEqual([[], precautions]);
+});
+
+test.for(['with', 'without'])('an account whose restoration is lost stays suspended, but is not deleted, %s read models', async (mode) => {
+  const log = await logOf(site.history.commits);
+  const { database, reach } = await postgres.project(log);
+  await reach((await log.tail())!.position);
+  const readModels = mode === 'with' ? await findReadModels(database) : undefined;
+  const { loss } = await repair(without(site.history, numberOf('AccountRestored')), [], readModels);
+  const appended = [...loss!.recreated, ...loss!.precautions].map(({ event }) => event.type);
+  expect(appended).toEqual([...(readModels ? [] : ['PasswordChanged']), 'DeletionCanceled']);
 });
 
 test('the deletion of an account is recreated first, a removal before its deletion, and a narrowing after an edit', () => {

@@ -13,7 +13,7 @@ export async function createSite(folder: string) {
   const [data, backup] = [await createFreshData(join(folder, 'data')), join(folder, 'backup.tar.gz')];
   const system = await startWholeSystem({ data });
   const { send, sendTo, idOf, post } = directWrites(system.node);
-  const [ann, bob, cat, dan, eve] = await signUp(system.urls[0], 'ann', 'bob', 'cat', 'dan', 'eve');
+  const [ann, bob, cat, dan, eve] = await signUp(system.urls[0], 'ann', 'bob', 'cat', 'dan', 'eve', 'fay');
   async function act(user: typeof ann, mutation: string, input = ''): Promise<void> {
     await system.caughtUp();
     expect(await user.act(mutation, input), mutation).toBeUndefined();
@@ -55,7 +55,11 @@ export async function createSite(folder: string) {
   await act(ann, 'block', 'handle: "cat"');
   await send('cat', { type: 'ChangePassword', passwordHash: 'new' });
   await send('cat', { type: 'EndSessions' });
+  await send('fay', { type: 'DeferAccountDeletion', asOf: 1 });
+  await send('fay', { type: 'CancelAccountDeletion', updatedAt: 2 });
   await send('dan', { type: 'SuspendAccount', byOperator: true });
+  await send('dan', { type: 'DeferAccountDeletion', asOf: 1 });
+  await send('dan', { type: 'CancelAccountDeletion', updatedAt: 2 });
   await send('eve', { type: 'DeleteAccount' });
   await system.runOperation({ job: 'members-only', arguments: { enabled: true } }, operation);
   await system.setRegistration('INVITED');

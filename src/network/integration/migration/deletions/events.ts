@@ -1,6 +1,7 @@
 import { defineEvent } from '../../../../events/event-types.ts';
 import { field } from '../../../../events/fields.ts';
 import { parsePostId } from '../../../model/values/post-id.ts';
+import { removedRows } from '../../../model/declarations/loss-rule.ts';
 import { repeat } from '../../../model/declarations/withdrawal.ts';
 
 // An export can lack something by mistake, so a deleted row only hides what it names: it removes a post, and suspends a user or a channel.
@@ -29,6 +30,7 @@ export const deletionEvents = {
     fields: {},
     affects: [],
     ifUndone: { ...repeat(), outlastsImport: true },
-    ifLost: 'harmless',
+    // The same query finds a lost `AccountRestored`. The account then stays suspended, but is not deleted.
+    ifLost: { recreate: [removedRows('deferred_deletions', 'id as owner', 'id = owner_id')] },
   }),
 };
