@@ -1,5 +1,4 @@
 import { createReadStream } from 'node:fs';
-import { readFile, stat } from 'node:fs/promises';
 import { buffer } from 'node:stream/consumers';
 import { limits } from '../../config/limits.ts';
 import { ImportStopped } from '../../network/integration/import/importer.ts';
@@ -26,11 +25,11 @@ export async function identifyUpload(
 ): Promise<ImportFiles> {
   const root = await openFolder(path, signal);
   if (root === undefined) {
-    const bytes = await buffer(createReadStream(path, { end: beginningBytes - 1 }));
-    const beginning = new TextDecoder(encodingOf(bytes)).decode(bytes);
+    const bytes = await buffer(createReadStream(path, { end: limits.ownImportListBytesMax }));
+    const beginning = new TextDecoder(encodingOf(bytes)).decode(bytes.subarray(0, beginningBytes));
     if (readAccountList(beginning, csvParser).kind !== 'follows') throw new ImportStopped('unrecognized');
-    if ((await stat(path)).size > limits.ownImportListBytesMax) throw new ImportStopped('too-complex');
-    if (decodeFile(await readFile(path)) === undefined) throw new ImportStopped('encoding');
+    if (bytes.length > limits.ownImportListBytesMax) throw new ImportStopped('too-complex');
+    if (decodeFile(bytes) === undefined) throw new ImportStopped('encoding');
     return { follows: path, server: server ?? host };
   }
   const [archive, ...others] = await findArchives(root, signal).catch(() => []);
