@@ -69,9 +69,23 @@ describe.each<Caller<Pick<UserClient, 'ask'>>>([
   });
 });
 
-test.each(callers)('%s gets the same from the subscription to a hashtag', async (_, caller, expected) => {
-  const { entries } = caller().listen<{ node: { text: string } }>(`hashtagTimeline(tag: "rowing", since: "${since}") { node { text } }`);
-  await expect.poll(() => firstWords(entries)).toEqual(expected.toReversed());
+type Edge = { readonly cursor: string; readonly node: { readonly text: string } };
+const listenTo = (caller: UserClient, field: string) => caller.listen<Edge>(`${field}) { cursor node { text } }`).entries;
+
+test.each(callers)('%s gets the same from the subscriptions to a hashtag and to a profile', async (_, caller, expected) => {
+  for (const field of ['hashtagTimeline(tag: "rowing"', `userTimeline(handle: "${author.handle}"`]) {
+    const entries = listenTo(caller(), `${field} since: "${since}"`);
+    await expect.poll(() => firstWords(entries)).toEqual(expected.toReversed());
+  }
+});
+
+test('the subscription to a profile resumes after the cursor of a post in a channel, and can omit channels', async () => {
+  const profile = `userTimeline(handle: "${author.handle}"`;
+  const all = listenTo(member, `${profile} since: "${since}"`);
+  await expect.poll(() => all.length).toBe(3);
+  const resumed = listenTo(member, `${profile} after: "${all[0]!.cursor}"`);
+  const without = listenTo(member, `${profile} since: "${since}" includeChannels: false`);
+  await expect.poll(() => [resumed, without].map(firstWords)).toEqual([['open', 'public'], ['public']]);
 });
 
 test.each(['rest', 'mastodon', 'page'] as const)("a profile that cannot name a post's channel has no such posts: %s", async (api) => {

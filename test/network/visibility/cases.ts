@@ -9,7 +9,7 @@ export type Role = 'author' | 'viewer' | 'reposter' | 'other' | 'channel';
 /** One event. In a text, `@viewer` and `@other` stand for those users' handles. */
 export type Step =
   | `${Role} ${'follows' | 'unfollows' | 'accepts' | 'removes' | 'hides' | 'blocks' | 'unblocks' | 'mutes' | 'promotes' | 'demotes'} ${Role}`
-  | `${Role} ${'registers' | 'locks' | 'is-limited' | 'is-suspended' | 'is-restored' | 'is-deleted' | 'reposts'}`
+  | `${Role} ${'registers' | 'locks' | 'unlocks' | 'is-limited' | 'is-suspended' | 'is-restored' | 'is-deleted' | 'reposts'}`
   | `author ${'posts' | 'imports'} ${AudienceStep}${'' | ` replying-to ${Role}`}${'' | `: ${string}`}`
   | `author narrows ${'unlisted' | 'followers-only' | 'in-channel'}`
   | `author edits: ${string}`
@@ -26,6 +26,8 @@ export interface Case {
   readonly as?: 'author' | 'anonymous';
   /** What a subscription that was open all along delivers, if that differs: it does not go back for a post that became visible later. */
   readonly live?: readonly Surface[];
+  /** The channel's page shows the post, but its author's profile does not. */
+  readonly isOnlyInChannel?: true;
 }
 
 const everywhere = ['link', 'profile', 'home', 'public'] as const;
@@ -209,6 +211,35 @@ export const cases: Readonly<Record<string, Case>> = {
   'channel, removed member': { steps: [...admitted, 'author posts in-channel', 'channel removes viewer'], visible: nowhere },
   'channel, banned member': { steps: [...admitted, 'author posts in-channel', 'channel blocks viewer'], visible: nowhere },
   'channel, member and follower': { steps: [following, ...admitted, 'author posts in-channel'], visible: inChannel },
+  'open channel, private author, stranger': {
+    steps: ['author locks', 'author posts in-open-channel'],
+    visible: exceptChannelInHome,
+    isOnlyInChannel: true,
+  },
+  'open channel, author made private, stranger': {
+    steps: ['author posts in-open-channel', 'author locks'],
+    visible: exceptChannelInHome,
+    isOnlyInChannel: true,
+  },
+  'open channel, author made public, stranger': {
+    steps: ['author locks', 'author unlocks', 'author posts in-open-channel'],
+    visible: exceptChannelInHome,
+  },
+  'open channel, private author, follower': {
+    steps: [following, 'author locks', 'author posts in-open-channel'],
+    visible: exceptChannelInHome,
+  },
+  'open channel, private author, removed follower': {
+    steps: [following, 'author locks', 'author posts in-open-channel', 'author removes viewer'],
+    visible: exceptChannelInHome,
+    isOnlyInChannel: true,
+  },
+  'open channel, private author, member': { steps: [joined, 'author locks', 'author posts in-open-channel'], visible: inChannel },
+  'open channel, private author, author': {
+    steps: ['author locks', 'author posts in-open-channel'],
+    visible: exceptChannelInHome,
+    as: 'author',
+  },
   'channel, edited': { steps: [...admitted, 'author posts in-channel', 'author edits: @other'], visible: inChannel },
   'channel, hidden from home': { steps: [...admitted, 'viewer hides channel', 'author posts in-channel'], visible: ['link', 'channel'] },
   'channel, author muted': { steps: [...admitted, 'viewer mutes author', 'author posts in-channel'], visible: ['link'] },

@@ -96,6 +96,16 @@ export async function subscribe(
     surfaces({ link: false, profile: await has(profile), home: await has(home), public: await has(everyone), channel: await has(channel) });
 }
 
+/** The same for the author's profile with channels. */
+export async function subscribeToWholeProfile(
+  feed: LiveFeed,
+  since: Position,
+  { postId, authorId, viewerId }: Scenario,
+): Promise<() => Promise<boolean>> {
+  const stream = await joined(feed.userTimeline(viewerId, authorId, since, true, { includesChannels: true }));
+  return async () => (await drain(stream)).includes(postId);
+}
+
 /** Resolves when the stream has caught up and is part of the live feed. */
 function joined(stream: PostStream): Promise<PostStream> {
   const begin = stream.begin.bind(stream);

@@ -80,6 +80,7 @@ export class Scenario {
       promotes: { type: 'ChannelManagerAdded', userId: target },
       demotes: { type: 'ChannelManagerRemoved', userId: target },
       locks: { type: 'AccountLocked' },
+      unlocks: { type: 'AccountUnlocked' },
       reposts: { type: 'PostReposted', postId, authorId },
       deletes: { type: 'PostDeleted', postId },
       'is-limited': { type: 'AccountLimited' },

@@ -14,7 +14,14 @@ import { replay } from '../../../src/projections/replay/replay.ts';
 import { usePostgres, type Projected } from '../../integration/projections/setup.ts';
 import { createWriter, startTime } from '../../integration/projections/writer.ts';
 import { audienceSteps, cases, type Surface } from './cases.ts';
-import { expectCacheToMatchSql, isOnWholeProfile, subscribe, visibleInMemory, visibleInSql } from './read-paths.ts';
+import {
+  expectCacheToMatchSql,
+  isOnWholeProfile,
+  subscribe,
+  subscribeToWholeProfile,
+  visibleInMemory,
+  visibleInSql,
+} from './read-paths.ts';
 import { Scenario } from './scenario.ts';
 
 // Runs the table in cases.ts against every read path, and so against both visibility/sql.ts and visibility/policy.ts.
@@ -35,16 +42,20 @@ beforeAll(async () => {
   await observeAfterReplay(projected);
 });
 
-test.each(Object.entries(cases))('%s', (name, { steps, visible, live }) => {
+test.each(Object.entries(cases))('%s', (name, { steps, visible, live, isOnlyInChannel }) => {
   // Imported posts are never in the index, and never delivered to subscribers.
   const isImported = steps.some((step) => step.startsWith('author imports'));
   // A block hides a whole profile, even from a manager.
   const isBlocked = steps.includes('viewer blocks author') || steps.includes('author blocks viewer');
   const inMemory = visible.filter((surface) => surface === 'link' || !isImported);
   const inTimelines = inMemory.filter((surface) => surface !== 'link');
+  const onWholeProfile = (surfaces: readonly Surface[]) =>
+    surfaces.includes('profile') || (surfaces.includes('channel') && !isBlocked && !isOnlyInChannel);
   expect(results.get(name)!.seen).toEqual({
     sql: visible,
-    wholeProfile: visible.includes('profile') || (visible.includes('channel') && !isBlocked),
+    wholeProfile: onWholeProfile(visible),
+    wholeProfileSubscription: onWholeProfile(live ?? inTimelines),
+    resumedWholeProfileSubscription: onWholeProfile(inTimelines),
     sqlAfterReplay: visible,
     memory: inMemory,
     memoryAfterRestart: inMemory,
@@ -73,6 +84,7 @@ async function observeWhileRunning(projected: Projected): Promise<void> {
     await reach(start);
     const readLive = await subscribe(gateway.feed, start, scenario);
     const readWithoutIndex = await subscribe(withoutIndex.feed, start, scenario);
+    const readWholeProfile = await subscribeToWholeProfile(gateway.feed, start, scenario);
     for (const step of testCase.steps) {
       // Fills the cache, so that the step has to invalidate it.
       await cache().post(scenario.viewerId, scenario.postId);
@@ -81,9 +93,12 @@ async function observeWhileRunning(projected: Projected): Promise<void> {
       await reach(await scenario.write(step));
     }
     const readResumed = await subscribe(gateway.feed, start, scenario);
+    const readResumedWholeProfile = await subscribeToWholeProfile(gateway.feed, start, scenario);
     const seen = {
       sql: await visibleInSql(database, log.id, scenario),
       wholeProfile: await isOnWholeProfile(database, log.id, scenario),
+      wholeProfileSubscription: await readWholeProfile(),
+      resumedWholeProfileSubscription: await readResumedWholeProfile(),
       memory: await visibleInMemory(index, cache(), scenario),
       subscription: await readLive(),
       subscriptionWithoutIndex: await readWithoutIndex(),

@@ -2,7 +2,7 @@ import { live } from '../../model/sql/live-schema.ts';
 import { doesFollow, type UserSql } from '../../visibility/accounts-sql.ts';
 import { canReadChannel, isMeantFor, isWithheld, passesFeedRules, passesHomeRules } from '../../visibility/sql.ts';
 
-// SQL conditions on a row of `posts` that is in a channel. `showsOnProfile` has the same rules. The statement needs `hiddenFrom(viewer)`.
+// SQL conditions on a row of `posts` that is in a channel. rules.ts has the same rules. The statement needs `hiddenFrom(viewer)`.
 
 /** The channel's page shows the post to the viewer, and search finds it. */
 export function isShownInChannel(viewer: UserSql): string {

@@ -42,6 +42,12 @@ export function showsOnProfile(viewer: Viewer, entry: Entry, authorState: Accoun
   return canViewPost(viewer, entry, authorState) && !isBlocked(viewer, entry.ownerId, 'active');
 }
 
+/** Whether a post in a channel may appear on its author's profile. A block hides the whole profile, even from the channel's managers. */
+export function mayListByAuthor(viewer: Viewer, { row: { author }, ownerId: channelId }: Entry, isAuthorPrivate = false): boolean {
+  if (isBlocked(viewer, author.id, 'active')) return false;
+  return !isAuthorPrivate || author.id === viewer.viewerId || viewer.followees.has(author.id) || viewer.followees.has(channelId);
+}
+
 function belongsInHome(view: TimelineView, { row: { author, parentAuthorId, history, channel } }: Entry): boolean {
   if (history) return false;
   if (view.channelReplies && channel !== undefined) return true;

@@ -175,7 +175,7 @@ export function watchHomeTimelineChanges(
 
 export async function watchUserTimeline(
   context: Context,
-  input: ResumeArguments & { readonly handle: string },
+  input: ResumeArguments & Pick<ScopeInput, 'includeChannels'> & { readonly handle: string },
   { counts }: CountsOption = {},
 ): Promise<PostStream> {
   const { services, viewerId } = context;
@@ -183,7 +183,8 @@ export async function watchUserTimeline(
   if (viewerId !== null) await loadViewer({ ...context, viewerId });
   const authorId = await findUserId(input.handle, context);
   if (authorId === undefined) throw badUserInput(serverMessage('error.userNotFound'));
-  return services.liveFeed.userTimeline(viewerId, authorId, resumePosition(input, `user/${authorId}`, services), counts);
+  const filter = { includesChannels: input.includeChannels ?? true };
+  return services.liveFeed.userTimeline(viewerId, authorId, resumePosition(input, `user/${authorId}`, services), counts, filter);
 }
 
 export function watchPublicTimeline(

@@ -14,12 +14,14 @@ export function toEffectiveFollows<Enriched extends LoggedEvent>(
   newFollowers: readonly UserId[] = [],
 ): Enriched | Enriched[] {
   const { event, user } = enriched;
+  const toFollow = (follower: UserId): Enriched => ({ ...enriched, user: follower, event: { type: 'UserFollowed', followeeId: user } });
   switch (event.type) {
     case 'UserFollowed':
       return newFollowers.length > 0 ? enriched : { ...enriched, event: { type: 'CommandNoted' }, request: event };
     case 'FollowerAccepted':
+      return newFollowers.map(toFollow);
     case 'AccountUnlocked':
-      return newFollowers.map((follower) => ({ ...enriched, user: follower, event: { type: 'UserFollowed', followeeId: user } }));
+      return [enriched, ...newFollowers.map(toFollow)];
     case 'FollowerRemoved':
       return { ...enriched, user: event.followerId, event: { type: 'UserUnfollowed', followeeId: user } };
     default:

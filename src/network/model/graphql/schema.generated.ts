@@ -3803,6 +3803,7 @@ export interface FieldArguments {
   };
   'Subscription.userTimeline': {
     readonly handle: string;
+    readonly includeChannels: boolean | null;
     readonly after?: string | null;
     readonly since?: Position | null;
   };

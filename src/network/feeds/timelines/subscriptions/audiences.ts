@@ -29,7 +29,8 @@ interface MutableView extends AudienceView {
   tags?: Set<string>;
   hiddenRepostersAndChannels?: Set<UserId>;
   blockedDomains?: Set<string>;
-  managedChannels?: ReadonlySet<UserId> | undefined;
+  managedChannels?: Set<UserId>;
+  isOwnerPrivate?: boolean | undefined;
   replyPolicy?: ReplyPolicy;
   readonly blocked: Set<UserId>;
   readonly blockedBy: Set<UserId>;
@@ -44,23 +45,30 @@ export class Audiences {
   readonly #byTimeline = new Map<string, MutableAudience>();
   readonly #byOwner = new SetsByKey<UserId, MutableAudience>();
   readonly #byViewer = new SetsByKey<UserId, MutableAudience>();
+  /** The profiles that include their owner's posts in channels. */
+  readonly #byAuthor = new SetsByKey<UserId, MutableAudience>();
   readonly #public = new Set<MutableAudience>();
   readonly #byTag = new SetsByKey<string, MutableAudience>();
 
   /** The audiences that may show a post. The result can be a live set, which changes with subscriptions and follows. */
-  of({ ownerId, repost }: Pick<PostItem, 'ownerId' | 'repost'>, tags: readonly string[] = []): ReadonlySet<Audience> {
+  of({ ownerId, repost, tags, channelAuthorId }: Pick<PostItem, 'ownerId' | 'repost' | 'tags' | 'channelAuthorId'>): ReadonlySet<Audience> {
     const own = this.#byOwner.get(ownerId);
-    const tagged = tags.flatMap((tag) => [...this.#byTag.get(tag)]);
-    return repost === null && this.#public.size + tagged.length > 0 ? new Set([...own, ...this.#public, ...tagged]) : own;
+    const others = tags.flatMap((tag) => [...this.#byTag.get(tag)]).concat(channelAuthorId ? [...this.#byAuthor.get(channelAuthorId)] : []);
+    return repost === null && this.#public.size + others.length > 0 ? new Set([...own, ...this.#public, ...others]) : own;
   }
 
   /** Applies the event to the viewers' relationships, and yields each item with each audience that receives it. */
   *route({ event, user, position, items, deleted }: DeliveryEvent, namespace: string): Generator<readonly [FeedItem, Audience]> {
     const viewers = this.applyRelationship(event, user);
     for (const viewerId of viewers) for (const audience of this.#byViewer.get(viewerId)) dropHidden(audience, position);
+    if (event.type === 'AccountLocked' || event.type === 'AccountUnlocked')
+      for (const audience of this.#byAuthor.get(user)) {
+        audience.view.isOwnerPrivate = event.type === 'AccountLocked';
+        dropHidden(audience, position);
+      }
     for (const item of items) {
       if (item instanceof PostItem) {
-        for (const audience of this.of(item, item.tags)) if (shows(audience, item)) yield [item, audience];
+        for (const audience of this.of(item)) if (shows(audience, item)) yield [item, audience];
       } else if (item instanceof NotificationItem) {
         for (const audience of this.#watching('notifications', item.recipient)) yield [item, audience];
       } else if (item instanceof Removal) {
@@ -89,8 +97,10 @@ export class Audiences {
   /** Whether any subscriber may need the item, so that it is worth loading. */
   isNeeded(item: FeedItem): boolean {
     if (item instanceof NotificationItem) return this.#watching('notifications', item.recipient).length > 0;
-    if (item instanceof PostItem && item.tags.some((tag) => this.#byTag.get(tag).size > 0)) return true;
-    return item instanceof PostItem && (this.#byOwner.get(item.ownerId).size > 0 || (item.repost === null && this.#public.size > 0));
+    if (!(item instanceof PostItem)) return false;
+    if (item.tags.some((tag) => this.#byTag.get(tag).size > 0)) return true;
+    if (item.channelAuthorId && this.#byAuthor.get(item.channelAuthorId).size > 0) return true;
+    return this.#byOwner.get(item.ownerId).size > 0 || (item.repost === null && this.#public.size > 0);
   }
 
   /**
@@ -101,12 +111,13 @@ export class Audiences {
     const key = timelineKey(timeline);
     let audience = this.#byTimeline.get(key);
     if (audience === undefined) {
-      const { viewerId, blocked, blockedBy, muted, followees, managedChannels, replyPolicy, channelReplies } = view;
+      const { viewerId, blocked, blockedBy, muted, followees, isOwnerPrivate, replyPolicy, channelReplies } = view;
       const owners = new Set<UserId>();
       const sets = {
         blocked: new Set(blocked),
         blockedBy: new Set(blockedBy),
         muted: new Set(muted),
+        ...(view.managedChannels && { managedChannels: new Set(view.managedChannels) }),
         ...(view.blockedDomains && { blockedDomains: new Set(view.blockedDomains) }),
         ...(view.hiddenRepostersAndChannels && { hiddenRepostersAndChannels: new Set(view.hiddenRepostersAndChannels) }),
         // A home timeline's owners are its followees and the viewer, so one set serves as both.
@@ -114,7 +125,7 @@ export class Audiences {
       };
       audience = {
         timeline,
-        view: { viewerId, owners, managedChannels, channelReplies, ...sets, ...(replyPolicy && { replyPolicy }) },
+        view: { viewerId, owners, isOwnerPrivate, channelReplies, ...sets, ...(replyPolicy && { replyPolicy }) },
         streams: new Map(),
       };
       this.#byTimeline.set(key, audience);
@@ -122,6 +133,7 @@ export class Audiences {
       for (const ownerId of view.owners) this.#addOwner(audience, ownerId);
       for (const tag of view.tags ?? []) this.#addTag(audience, tag);
       if (timeline.kind === 'public') this.#public.add(audience);
+      if (timeline.kind === 'user' && timeline.includesChannels) this.#byAuthor.add(timeline.ownerId, audience);
     }
     audience.streams.set(stream, from);
   }
@@ -132,6 +144,7 @@ export class Audiences {
     if (audience === undefined || !audience.streams.delete(stream) || audience.streams.size > 0) return;
     this.#byTimeline.delete(key);
     this.#public.delete(audience);
+    if (timeline.kind === 'user') this.#byAuthor.remove(timeline.ownerId, audience);
     for (const tag of audience.view.tags ?? []) this.#removeTag(audience, tag);
     if (timeline.viewerId !== null) this.#byViewer.remove(timeline.viewerId, audience);
     for (const ownerId of [...audience.view.owners]) this.#removeOwner(audience, ownerId);
@@ -149,9 +162,9 @@ export class Audiences {
       return [from];
     }
     if (changesManagers(event)) {
-      for (const { timeline, view } of this.#byViewer.get(event.userId))
-        if (timeline.kind === 'user' && timeline.ownerId === from)
-          view.managedChannels = event.type === 'ChannelManagerAdded' ? new Set([from]) : undefined;
+      for (const { view } of this.#watching('user', event.userId))
+        if (event.type === 'ChannelManagerAdded') (view.managedChannels ??= new Set()).add(from);
+        else view.managedChannels?.delete(from);
       return [event.userId];
     }
     const to = otherUserOf(event);

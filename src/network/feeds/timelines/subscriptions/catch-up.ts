@@ -115,8 +115,9 @@ export class CatchUps {
     for (const event of delivered) {
       for (const [item] of joined.route(event, log.namespace)) backlog.push(item);
       const other = changesManagers(event.event) ? event.event.userId : otherUserOf(event.event);
-      if (other === undefined || (event.user !== timeline.viewerId && other !== timeline.viewerId)) continue;
-      backlog = backlog.filter((item) => stillShows(joined.find(timeline)!, item));
+      const concernsViewer = other !== undefined && (event.user === timeline.viewerId || other === timeline.viewerId);
+      const locksOwner = event.event.type === 'AccountLocked' && view.owners.has(event.user);
+      if (concernsViewer || locksOwner) backlog = backlog.filter((item) => stillShows(joined.find(timeline)!, item));
     }
     const invalidations = collectInvalidations(delivered);
     if (invalidations !== undefined) for (const item of backlog) item.invalidate?.(invalidations);

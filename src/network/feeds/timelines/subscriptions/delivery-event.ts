@@ -35,7 +35,12 @@ export function toDeliveryEvents(enriched: readonly EnrichedEvent[]): DeliveryEv
 function toDeliveryEvent({ event, user, position, posted, deleted }: EnrichedEvent): DeliveryEvent {
   const items: FeedItem[] = [];
   if (posted !== undefined)
-    items.push(Object.assign(new PostItem(posted), event.type === 'PostCreated' && { tags: followedTagsOf(event) }));
+    items.push(
+      Object.assign(
+        new PostItem(posted),
+        event.type === 'PostCreated' && { tags: followedTagsOf(event), channelAuthorId: posted.ownerId === user ? undefined : user },
+      ),
+    );
   else if (otherUserOf(event) !== undefined || changesAccount(event) || changesPreferences(event) || event.type === 'PostEdited')
     items.push(new Reset(position));
   return { event, user, position, items, deleted };

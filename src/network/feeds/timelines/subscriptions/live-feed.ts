@@ -21,7 +21,7 @@ import { postChangeEventTypes } from '../../../content/edits/events.ts';
 import { PostWatchers } from '../../../content/edits/watchers.ts';
 import type { LiveUpdates, Watchers } from '../../../model/live/watchers.ts';
 import { ItemLoader, type NotifiedViewer } from './item-loader.ts';
-import type { PostFilter } from '../filters/filter.ts';
+import type { OwnerFilter } from './queries.ts';
 import type { HomeFilter } from '../home.ts';
 import type { PublicFilter } from '../scope.ts';
 import { isChannelId } from '../../../model/values/channel.ts';
@@ -105,11 +105,17 @@ export class LiveFeed implements LiveUpdates {
     return this.#subscribe('listTimeline', { kind: 'list', listId, viewerId }, since, counts);
   }
 
-  /** A user's posts and reposts, or a channel's posts, that the viewer may see. Only a channel can have a `filter`. */
-  userTimeline(viewerId: UserId | null, ownerId: UserId, since: Position | undefined, counts = true, filter: PostFilter = {}): PostStream {
+  /** A user's posts and reposts, or a channel's posts, that the viewer may see. */
+  userTimeline(
+    viewerId: UserId | null,
+    ownerId: UserId,
+    since: Position | undefined,
+    counts = true,
+    { includesChannels, ...filter }: OwnerFilter = {},
+  ): PostStream {
     return this.#subscribe(
       isChannelId(ownerId) ? 'channelTimeline' : 'userTimeline',
-      { kind: 'user', ownerId, viewerId, filter },
+      { kind: 'user', ownerId, viewerId, includesChannels, filter },
       since,
       counts,
     );

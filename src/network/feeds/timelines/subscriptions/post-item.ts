@@ -17,6 +17,8 @@ export class PostItem implements FeedItem {
   readonly repost: Repost | null;
   /** The hashtag keys of a new public post. They come from the event, so they are available before the post is loaded. */
   tags: readonly string[] = [];
+  /** Set for a new post in a channel, which its author's profile shows too. */
+  channelAuthorId: UserId | undefined;
   /** Undefined until it is loaded. Null if it was deleted before it could be delivered. */
   entry: Entry | null | undefined;
 
@@ -59,8 +61,10 @@ export class PostItem implements FeedItem {
     return this.entry?.homeEdge;
   }
 
+  /** The shared edge of a post in a channel has a cursor of the channel's page. */
   get userTimeline() {
-    return this.entry?.profileEdge;
+    const { entry } = this;
+    return entry?.row.channel && !entry.repost ? postEdge(`user/${entry.row.author.id}`, entry.row) : entry?.profileEdge;
   }
 
   get channelTimeline() {

@@ -42,8 +42,10 @@ export interface CatchUp {
   readonly blockedDomains?: readonly string[];
   /** The users whose reposts the viewer hides, if there are any. */
   readonly hiddenRepostersAndChannels?: readonly UserId[];
-  /** Only for the page of a channel: that channel, if the viewer manages it. */
+  /** Only for a profile or the page of a channel: the channels that the viewer manages, if there are any. */
   readonly managedChannels?: readonly UserId[];
+  /** Only for a profile that includes channels. */
+  readonly isOwnerPrivate?: true;
   /** Keys of the followed hashtags, if there are any. */
   readonly tags?: readonly string[];
   /** The entries between the cursor and R, oldest first. At most `limit + 1`, so that the caller can detect an overflow. */
@@ -101,18 +103,23 @@ const homeChanges = (options: HomeOptions, filter: FilterSql): CatchUpQuery => (
     ) as reset`,
 });
 
+const managedChannels = `(select string_agg(channel_id::text, ',') from ${live}.channel_managers where user_id = $1) as managed_channels`;
+
 /** `$4` is the profile's owner. */
-const userTimeline: CatchUpQuery = {
-  name: 'user-hand-over',
-  entries: profileEntriesSql('$1::uuid', '$4::uuid', { replies: true, reposts: true }, afterCursor),
-};
+const userTimeline = (includesChannels: boolean): CatchUpQuery => ({
+  name: `user-hand-over${includesChannels ? ' channels' : ''}`,
+  entries: profileEntriesSql('$1::uuid', '$4::uuid', { replies: true, reposts: true, includesChannels }, afterCursor),
+  ...(includesChannels && {
+    more: `, ${managedChannels}, exists (select from ${live}.locks where user_id = $4 and ended is null) as is_owner_private`,
+  }),
+});
 
 /** `$4` is the channel. */
 const channelTimeline = (filter: FilterSql): CatchUpQuery => ({
   name: `channel-hand-over${filter.variant}`,
   with: hiddenFrom('$1::uuid'),
   entries: channelEntriesSql('$1::uuid', '$4::uuid', 'all', afterCursor, filter),
-  more: `, (select channel_id from ${live}.channel_managers where (channel_id, user_id) = ($4, $1)) as managed_channel`,
+  more: `, ${managedChannels}`,
 });
 
 const publicTimeline = (filter: PublicFilter): CatchUpQuery => ({
@@ -200,6 +207,9 @@ interface ChangesColumns {
   readonly reset: boolean;
 }
 
+/** `includesChannels` is for a user's profile, and the other fields are for a channel's page. */
+export type OwnerFilter = PostFilter & { readonly includesChannels?: boolean | undefined };
+
 export async function readUserCatchUp(
   db: Queryable,
   logId: LogId,
@@ -207,10 +217,10 @@ export async function readUserCatchUp(
   owner: UserId,
   after: Position | undefined,
   limit: number,
-  filter: PostFilter = {},
+  { includesChannels = false, ...filter }: OwnerFilter = {},
 ): Promise<CatchUp> {
   const bound = bindFilter(filter, 5);
-  const query = isChannelId(owner) ? channelTimeline(bound) : userTimeline;
+  const query = isChannelId(owner) ? channelTimeline(bound) : userTimeline(includesChannels);
   return (await readCatchUp(db, logId, query, [viewer, placeOrNull(after), limit + 1, owner, ...bound.values])).catchUp;
 }
 
@@ -241,8 +251,9 @@ interface ViewerRelations {
   readonly blocked_domains: string | null;
   readonly hidden_reposters_and_channels: string | null;
   readonly tags: string | null;
-  /** Only the queries for the page of a channel select it. */
-  readonly managed_channel?: UserId | null;
+  /** Only the queries for a profile or the page of a channel select these. */
+  readonly managed_channels?: string | null;
+  readonly is_owner_private?: boolean | null;
 }
 
 /**
@@ -287,7 +298,8 @@ export async function readCatchUp<More extends object>(
     muted: splitIds(relations?.muted),
     ...(relations?.hidden_reposters_and_channels ? { hiddenRepostersAndChannels: splitIds(relations.hidden_reposters_and_channels) } : {}),
     ...(relations?.blocked_domains ? { blockedDomains: relations.blocked_domains.split(',') } : {}),
-    ...(relations?.managed_channel ? { managedChannels: [relations.managed_channel] } : {}),
+    ...(relations?.managed_channels ? { managedChannels: splitIds(relations.managed_channels) } : {}),
+    ...(relations?.is_owner_private ? { isOwnerPrivate: true as const } : {}),
     ...(relations?.tags ? { tags: relations.tags.split(',') } : {}),
     entries: found.filter(({ place }) => place !== null).map((columns) => resolvedPost(entryRows.toRow(logId, columns), columns)),
   };

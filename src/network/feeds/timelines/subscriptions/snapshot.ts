@@ -38,6 +38,7 @@ export async function readSnapshot(
       ...(found.blockedDomains && { blockedDomains: new Set(found.blockedDomains) }),
       ...(found.managedChannels && { managedChannels: new Set(found.managedChannels) }),
       ...('channelReplies' in timeline && { channelReplies: timeline.channelReplies }),
+      ...(found.isOwnerPrivate && { isOwnerPrivate: true }),
       ...(found.tags && { tags: new Set(found.tags) }),
     };
     return { position, view, missed: sortByPosition([...posts, ...otherItems]) };
@@ -61,8 +62,10 @@ export async function readSnapshot(
       const snapshot = toSnapshot(found, found.members);
       return { ...snapshot, view: { ...snapshot.view, replyPolicy: found.replyPolicy } };
     }
-    case 'user':
-      return toSnapshot(await readModel.userCatchUp(viewerId, timeline.ownerId, after, limit, filter), [timeline.ownerId]);
+    case 'user': {
+      const { ownerId, includesChannels } = timeline;
+      return toSnapshot(await readModel.userCatchUp(viewerId, ownerId, after, limit, { ...filter, includesChannels }), [ownerId]);
+    }
     case 'public':
       return toSnapshot(await readModel.publicCatchUp(viewerId, timeline.tag, after, limit, timeline), []);
     case 'notifications': {

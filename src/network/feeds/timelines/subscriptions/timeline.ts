@@ -2,7 +2,7 @@ import type { UserId } from '../../../../events/ids.ts';
 import type { Position } from '../../../../events/position.ts';
 import type { LiveStream } from '../../../../gateway/live/live-stream.ts';
 import { PostItem } from './post-item.ts';
-import { showsByFollowedTag, showsInHome, showsOnProfile, type TimelineView } from '../rules.ts';
+import { mayListByAuthor, showsByFollowedTag, showsInHome, showsOnProfile, type TimelineView } from '../rules.ts';
 import type { FeedItem } from '../../../model/live/feed-item.ts';
 import type { ListId } from '../../lists/events.ts';
 import type { NotificationKind } from '../../notifications/notification.ts';
@@ -19,7 +19,7 @@ type TimelineSource =
   | { readonly kind: 'home' | 'changes'; readonly viewerId: UserId; readonly channelReplies?: boolean | undefined }
   | { readonly kind: 'list'; readonly listId: ListId; readonly viewerId: UserId }
   /** The profile of one user, or the page of a channel, as a viewer sees it. */
-  | { readonly kind: 'user'; readonly ownerId: UserId; readonly viewerId: UserId | null }
+  | { readonly kind: 'user'; readonly ownerId: UserId; readonly viewerId: UserId | null; readonly includesChannels?: boolean | undefined }
   /** The public posts with a hashtag or, without one, those in `scope`. */
   | PublicTimeline
   | { readonly kind: 'notifications'; readonly viewerId: UserId; readonly kinds: readonly NotificationKind[] };
@@ -39,6 +39,8 @@ export interface AudienceView extends TimelineView {
   readonly followees: ReadonlySet<UserId>;
   /** The keys of the viewer's followed hashtags. Only for home timelines. */
   readonly tags?: ReadonlySet<string>;
+  /** Only for a profile that includes channels. */
+  readonly isOwnerPrivate?: boolean | undefined;
 }
 
 /** All subscriptions to the same timeline by the same viewer. They receive the same entries. */
@@ -55,7 +57,8 @@ export function shows({ timeline, view }: Pick<Audience, 'timeline' | 'view'>, {
   if (timeline.filter && !matchesFilter(timeline.filter, entry)) return false;
   // The posts of inactive authors are never loaded.
   const authorState = entry.row.limited ? 'limited' : 'active';
-  if (timeline.kind === 'user') return showsOnProfile(view, entry, authorState);
+  if (timeline.kind === 'user')
+    return showsOnProfile(view, entry, authorState) && (ownerId === timeline.ownerId || mayListByAuthor(view, entry, view.isOwnerPrivate));
   if (timeline.kind === 'public')
     return belongsIn(timeline, entry) && (entry.row.channel ? showsOnProfile : isListedFor)(view, entry, authorState);
   if (view.owners.has(ownerId) && showsInHome(view, entry, authorState)) return true;
@@ -84,7 +87,7 @@ export function timelineKey(timeline: Timeline): string {
   const { kind, viewerId, filter } = timeline;
   const subject =
     kind === 'user'
-      ? timeline.ownerId
+      ? `${timeline.ownerId}${timeline.includesChannels ? ' channels' : ''}`
       : kind === 'public'
         ? `${timeline.scope} ${timeline.tag ?? ''}${timeline.includesChannels ? ' channels' : ''}`
         : kind === 'list'

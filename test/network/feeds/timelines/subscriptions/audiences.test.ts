@@ -7,7 +7,7 @@ import { userIdNumber } from './world.ts';
 
 const [ann, ben, cat, nobody] = [1, 2, 3, 4].map((number) => userIdNumber(number));
 
-const postOf = (ownerId: UserId) => ({ ownerId, repost: null });
+const postOf = (ownerId: UserId) => ({ ownerId, repost: null, tags: [], channelAuthorId: undefined });
 
 const viewOf = (owners: UserId[]) => ({
   viewerId: ann!,
