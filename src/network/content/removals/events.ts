@@ -72,7 +72,16 @@ export const removedPostEvents = {
     fields: removalFields,
     affects: ['cache', 'timelines'],
     ifUndone: keepRemovals,
-    ifLost: 'harmless',
+    ifLost: {
+      // Otherwise the post would be purged. It stays removed if an edit or a narrowing is lost too.
+      recreate: [
+        `select removal.author_id as owner, post_id as "postId", authority, removal.channel_id as "channelId", true as silent
+          from rebuilt.post_removals removal join rebuilt.hidden_posts b on b.id = post_id
+          join live.posts a using (id) where (a.edit_count, a.unlisted, a.closed, a.in_open_channel, a.quote_policy)
+            is not distinct from (b.edit_count, b.unlisted, b.closed, b.in_open_channel, b.quote_policy)`,
+      ],
+      otherwise: 'harmless',
+    },
     redaction: { ends: reasonKey },
   }),
   /** The removed post is now deleted permanently. */
@@ -83,7 +92,7 @@ export const removedPostEvents = {
     ifUndone: keepDeletions,
     ifLost: {
       recreate: [
-        // A post whose restoration is lost stays removed, and can be restored again.
+        // A post whose restoration is lost is in `live.posts`, and must not be purged.
         removedRows(
           'hidden_post_ids',
           'author_id as owner, id as "postId"',

@@ -188,9 +188,9 @@ test('gives up commits only on request, and the site then works and keeps its bl
   expect((await readFile(file)).equals(damaged)).toBe(true);
   vi.stubEnv('STARLING_BACKUP_TO', await tempDir('empty'));
   expect(await run('log', 'repair', '--data', data, '--give-up').finally(() => vi.unstubAllEnvs())).toMatchObject({ exitCode: 0 });
-  for (const type of recreated) expect((await readWholeLog(data)).events(type)).toEqual(site.history.events(type));
-  const removalsIn = (history: Site['history']) => history.events('PostDeleted').filter(({ restorable }) => restorable);
-  expect(removalsIn(await readWholeLog(data))).toEqual([removalsIn(site.history)[0]]);
+  for (const type of recreated) expect(new Set((await readWholeLog(data)).events(type))).toEqual(new Set(site.history.events(type)));
+  const removalsIn = (history: Site['history']) => new Set(history.events('PostDeleted').filter(({ restorable }) => restorable));
+  expect(removalsIn(await readWholeLog(data))).toEqual(removalsIn(site.history));
   expect((await readWholeLog(data)).events('PostDeleted')).toHaveLength(site.history.events('PostDeleted').length);
   expect(await readdir(join(data, 'log'))).toContain('full-backup-needed');
 
@@ -250,6 +250,7 @@ test.for([
   ['SessionsEnded', 'SessionsEnded', ['AccountSuspended']],
   ['PostScheduled', 'ScheduledPostCanceled', ['AccountSuspended']],
   ['WordMuted', 'WordMuted', []],
+  ['PostRestored', 'PostRestored', []],
   ['DeletionCanceled', 'DeletionCanceled', ['DeletionCanceled']],
 ] as const)('a lost %s is made up for by %s, or by %j if a table is damaged', async ([type, recreated, precautions]) => {
   const log = await logOf(site.history.commits);
@@ -266,6 +267,7 @@ test.for([
     ['users', 'sessions_from'],
     ['scheduled_posts', 'revision'],
     ['muted_words', 'word'],
+    ['posts', 'quote_policy'],
     ['deferred_deletions', 'owner_id'],
   ])
     await database.query({ text: `alter table ${readModels.network.schema}.${table} rename ${column} to damaged` });

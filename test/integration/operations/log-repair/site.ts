@@ -49,6 +49,8 @@ export async function createSite(folder: string) {
   await sendTo(channel, { type: 'CreateChannelLink', by: idOf('bob'), code, now: Date.now(), expiresAt: 9e12, uses: 1 });
   await sendTo(channel, { type: 'UseChannelLink', userId: idOf('dan'), code });
   await send('cat', { type: 'RemovePost', postId: spam.id as PostId, authority: 'SERVER', reason: 'Advertising', byOperator: true });
+  const mistaken = { postId: (await cat.post('Removed by mistake')).id as PostId, authority: 'SERVER', byOperator: true } as const;
+  for (const type of ['RemovePost', 'RestorePost'] as const) await send('cat', { type, ...mistaken });
 
   const sent = await ann.ask('mutation { sendMessage(input: { to: ["bob", "cat"], text: "Hello" }) { message { conversation { id } } } }');
   await act(cat, 'leaveGroup', `id: "${sent.sendMessage.message.conversation.id}"`);
