@@ -1,6 +1,5 @@
 import { fold } from './fold.ts';
-import { normalize } from './normalize.ts';
-import { hashtagLengthMax, normalizeTag, textParts } from './text-parts.ts';
+import { composeTag, hashtagLengthMax, normalizeTag, tagPunctuation, textParts } from './text-parts.ts';
 
 // Extracts hashtags and mentions from a post's text. They are derived rather than stored in events, so this also works for old posts.
 
@@ -42,7 +41,7 @@ export function extractEntities(text: string): TextEntities {
 }
 
 /** A valid hashtag with its capitals, which screen readers need to tell its words apart. */
-export const spellingOf = (input: string): string => normalize(withoutHash(input), 'NFKC');
+export const spellingOf = (input: string): string => composeTag(withoutHash(input));
 
 /** How many of a hashtag's latest posts decide its usual spelling. */
 export const spellingSampleSize = 5;
@@ -73,7 +72,7 @@ function toHashtag(name: string): Hashtag | undefined {
 
 /** Normalizes a partial hashtag to a prefix of its key. */
 export function parseHashtagPrefix(input: string): string | undefined {
-  const prefix = keyOf(withoutHash(input));
+  const prefix = keyOf(spellingOf(input));
   return prefix.length <= hashtagLengthMax && validKey.test(prefix) ? prefix : undefined;
 }
 
@@ -81,7 +80,9 @@ function withoutHash(input: string): string {
   return input.replace(/^[#\uff03]/u, '');
 }
 
+const punctuation = new RegExp(tagPunctuation, 'gu');
+
 /** Word-internal punctuation, such as the middle dot, is ignored in the same way as accents. */
 function keyOf(name: string): string {
-  return fold(name).replace(/[\u00b7\u05f3\u05f4\u0f0b\u30a0\u30fb]/gu, '');
+  return fold(name).replace(punctuation, '');
 }

@@ -17,19 +17,24 @@ export const domain = `${labels}${lastLabel}`;
 // A URL with credentials before an @ is not linked, because it leads to a different host than it appears to.
 const host = String.raw`(?:${domain}|${labels}[${unspaced}]{1,63}|${lastLabel}|\[[\da-fA-F:.]+\])(?!\.?-*${spacedLetter}|(?::[^\s/?#@]*)?@)(?::\d{1,5})?`;
 
-const inPath = String.raw`[!#$%&'*+,./:;=?@|~\u00b7\u2013-]|[\u200c\u200d]?${spacedLetter}`;
-const inBrackets = String.raw`\((?:${inPath}|\((?:${inPath})*\))*\)|\[(?:${inPath})*\]`;
+const inPath = String.raw`[!#$%&'*+,./:;=?@|~\u00b7\u2013-]|[\^\u200c\u200d\u2019]?${spacedLetter}`;
+const inBrackets = String.raw`\((?:${inPath}|\((?:${inPath})*\))*\)|\[(?:${inPath})*\]|\{(?:${inPath})*\}`;
 /** Browsers copy unspaced scripts percent-encoded, as in `%E6%9D…`. They are accepted unencoded only where a URL is unlikely to end. */
 const value = String.raw`(?<=[=#]|/wiki/)${letter}+(?:\u30fb${letter}+)*(?:\(${letter}+\))?`;
-const path = `(?:${inPath}|${inBrackets}|${value})*`;
+/** A further segment, a file extension or a parameter shows that the URL goes on. */
+const segment = String.raw`[${unspaced}]{1,63}(?=/|\.[a-z]{2,5}\b|[?&]\w{1,63}=)`;
+const path = `(?:${inPath}|${inBrackets}|${value}|${segment})*`;
 
-const scheme = '[Hh][Tt][Tt][Pp][Ss]?://';
-const www = String.raw`[Ww][Ww][Ww]\.(?=${letter})`;
+export const scheme = '[Hh][Tt][Tt][Pp][Ss]?://';
+export const www = String.raw`[Ww][Ww][Ww]\.(?=${letter})`;
+
+/** A character that makes what follows a part of the same word. Many emoji end in a variation selector or a keycap, which are marks too. */
+export const inSpacedWord = String.raw`(?![${unspaced}\p{Variation_Selector}\p{Me}])${letter}`;
 /**
  * Matches a URL, possibly with trailing punctuation: see `withoutPunctuation`. Do not add the `i` flag: with `u`, it matches a long s (ſ)
  * as an s.
  */
-export const link = String.raw`(?:${scheme}|${www}(?<!(?![${unspaced}])[\p{L}\p{M}\p{N}_.@-]....))${host}(?:[/?#]${path})?`;
+export const link = String.raw`(?:${scheme}|${www}(?<!(?:${inSpacedWord}|[.-]|${letter}@)....))${host}(?:[/?#]${path})?`;
 
 /** A cheap precheck. Few texts contain links, and the full pattern is slow. */
 export const mayHaveLink = /:\/\/|www\./i;

@@ -1,5 +1,6 @@
 import { cyrillicApostrophe } from './apostrophe.ts';
-import { domain, link, mayHaveLink, unspaced, withoutPunctuation } from './links.ts';
+import { domain, inSpacedWord, link, mayHaveLink, scheme, withoutPunctuation, www } from './links.ts';
+import { normalize } from './normalize.ts';
 import { parseUrl } from './parse-url.ts';
 
 export type TextPart =
@@ -13,9 +14,12 @@ export type TextPart =
 /** In UTF-16 code units. Longer text is not treated as a hashtag, because it might not fit in an index key. */
 export const hashtagLengthMax = 100;
 
-const tagLetter = String.raw`[\p{L}\p{M}\p{N}_]`;
-/** Allowed between letters: joiners, soft hyphens, and the word-internal punctuation of Catalan, Hebrew, Tibetan and Japanese. */
-const tagJoiner = String.raw`(?:[\u00ad\u00b7\u05f3\u05f4\u0f0b\u200c\u200d\u30a0\u30fb]|${cyrillicApostrophe})`;
+/** A hashtag ends where a link begins. */
+const tagLetter = String.raw`(?:(?!${scheme})[\p{L}\p{M}\p{N}_])`;
+/** The word-internal punctuation of Catalan, Hebrew, Tibetan and Japanese. */
+export const tagPunctuation = String.raw`[\u00b7\u05be\u05f3\u05f4\u0f0b\u301c\u30a0\u30fb\uff5e]`;
+/** Allowed between letters, as are soft hyphens and joiners. */
+const tagJoiner = String.raw`(?:${tagPunctuation}|[\u00ad\u200c\u200d]|${cyrillicApostrophe})`;
 const tag = `${tagLetter}(?:${tagJoiner}?${tagLetter})`;
 
 /**
@@ -39,9 +43,9 @@ const hash = String.raw`[#\uff03]`;
 const patterns = [
   // Skips email addresses, including "a+@b.org", and accounts on other servers.
   String.raw`${at}(?<=[\p{L}\p{M}\p{N}_][$%&*+=^~-]{0,8}${at})${domain}`,
-  String.raw`${signNotAfter(`[${nameLetter}/@\uff20]`, at)}(?<handle>${handleLetter}{1,30})(?!${invisible}?[${nameLetter}]|${at}|${nameGoesOn})`,
+  String.raw`${signNotAfter(`[${nameLetter}/@\uff20]`, at)}(?<handle>${handleLetter}{1,30})(?!${invisible}?[${nameLetter}]|${at}|${nameGoesOn}|://)`,
   // "&#39;" is an HTML entity, not a hashtag.
-  String.raw`${signNotAfter(String.raw`(?![${unspaced}])[\p{L}\p{M}\p{N}_/&#\uff03]`, hash)}(?!\p{M})(?<tag>${tag}{0,${hashtagLengthMax - 1}})(?!${tagJoiner}?${tagLetter})`,
+  String.raw`${signNotAfter(`(?:${inSpacedWord}|[/&]|${hash})`, hash)}(?!\p{M}|${www})(?<tag>${tag}{0,${hashtagLengthMax - 1}})(?!${tagJoiner}?${tagLetter})`,
 ];
 const withoutLinks = new RegExp(patterns.join('|'), 'gu');
 // Links come first, so that mentions and hashtags inside a URL are ignored.
@@ -78,6 +82,9 @@ function toPart(found: string, { link: url, handle, tag: rawTag }: Readonly<Reco
   return parseUrl(href) ? { type: 'link', text, href } : undefined;
 }
 
+/** Windows types the wave dash as a full-width tilde. Normalizing would turn that into "~", which ends a hashtag. */
+export const composeTag = (input: string): string => normalize(input.replaceAll('\uff5e', '\u301c'), 'NFKC');
+
 /** Some code points are classified as letters but are invisible. */
 const visibleLetter = /(?!\p{Default_Ignorable_Code_Point})\p{L}/u;
 
@@ -85,8 +92,8 @@ const visibleLetter = /(?!\p{Default_Ignorable_Code_Point})\p{L}/u;
  * Returns a hashtag's display form, or undefined if it has no visible letter or is too long. Normalizing can expand one character to 18.
  */
 export function normalizeTag(input: string): string | undefined {
-  // Normalizing takes quadratic time in a run of combining marks, and joins at most four characters into one.
+  // Normalizing joins at most four characters into one.
   if (input.length > 4 * hashtagLengthMax) return undefined;
-  const normalized = input.normalize('NFKC').toLowerCase();
+  const normalized = composeTag(input).toLowerCase();
   return normalized.length <= hashtagLengthMax && visibleLetter.test(normalized) ? normalized : undefined;
 }

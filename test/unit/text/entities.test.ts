@@ -11,6 +11,9 @@ describe('hashtags', () => {
     ['#2026 is no tag, #y2026 and #2026goals are', ['y2026', '2026goals']],
     ['nothing in a link: https://example.org/#top, www.example.org/#end, example.org/#top', []],
     ['#rock/#pop', ['rock', 'pop']],
+    ['☀️#beach 😀#pier ❤️#love 1️⃣#first ℹ️#info e\u0301#none', ['beach', 'pier', 'love', 'first', 'info']],
+    ['#בית־ספר #ラ〜メン #す～ごい #ね〜 #a~b', ['בית־ספר', 'ラ〜メン', 'す〜ごい', 'ね', 'a']],
+    ['#https://example.org/page #www.example.org #東京https://example.org #https #www', ['東京', 'https', 'www']],
     ['it&#39;s &#x27; C# and a##b, é#b, 1#b, #\ufe0f\u20e3go, #\u3164', []],
     [`#${'a'.repeat(101)} #${'b'.repeat(100)}`, ['b'.repeat(100)]],
   ] as const)('%s', ([text, tags]) => {
@@ -35,6 +38,7 @@ describe('hashtags', () => {
 describe('hashtag normalization', () => {
   it.for([
     '#Straße #STRASSE #strasse',
+    '#ラ〜メン #ラ～メン #ラメン',
     '#ışık #IŞIK #Işık #İŞİK',
     '#Αθήνας #ΑΘΗΝΑΣ',
     "#пам’ять #памʼять #пам'ять",

@@ -28,6 +28,8 @@ test.for([
   'ำwww.',
   '東www.',
   'https://a/(',
+  'https://a/{',
+  '東/',
   'a@b.',
   'a+@',
   "a'",

@@ -38,6 +38,12 @@ describe('a link excludes surrounding punctuation and text', () => {
     ['https://example.com에서 봐요', 'https://example.com'],
     ['https://example.com/watch?v=abcを見て', 'https://example.com/watch?v=abc'],
     ['https://example.org/🎂', 'https://example.org/'],
+    [
+      '‘https://example.org/a’ {https://example.org/b} https://example.org/c^^',
+      'https://example.org/a https://example.org/b https://example.org/c',
+    ],
+    ['https://example.com/は1/15まで', 'https://example.com/'],
+    ['➡️www.example.org/menu ada@www.example.org', 'www.example.org/menu'],
   ] as const)('%s', ([text, links]) => {
     expect(linksOf(text).join(' ')).toBe(links);
   });
@@ -59,6 +65,24 @@ test.for([
   ['https://bank.example@evil.example/ leads elsewhere than it reads', ''],
 ] as const)('finds the links in %s', ([text, links]) => {
   expect(linksOf(text).join(' ')).toBe(links);
+});
+
+test.for([
+  ['#', 'https://example.org/page'],
+  ['#', 'www.example.org'],
+  ['@', 'https://example.org/x'],
+  ['@ada', 'https://example.org/x'],
+  ['@', 'www.example.org'],
+  ['See ', 'https://example.org/a?q={x}&b=1&s=^GSPC'],
+  ['See ', 'https://example.org/l’été'],
+  ['See ', 'https://example.org/item/北京/123'],
+  ['See ', 'https://example.org/文書/報告.pdf'],
+  ['See ', 'https://example.org/検索?page=2'],
+] as const)('%s%s has the whole address as a link, and nothing else', ([before, url]) => {
+  expect(textParts(before + url)).toMatchObject([
+    { type: 'text', text: before },
+    { type: 'link', text: url },
+  ]);
 });
 
 test.for([
