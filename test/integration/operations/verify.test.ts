@@ -263,7 +263,7 @@ describe('read models', () => {
     [`update statistics2.runs set label = 'other'`, { statistics: 1 }],
     ['delete from statistics2.runs', { statistics: 1 }],
     [`update ${liveSchema}.users set bio = 'other' where handle = $9`, { users: 1 }],
-    ['delete from search4.post_words where post_id in (select post_id from search4.post_words limit 1)', { rows: 1, search: 4 }],
+    ['delete from search5.post_words where post_id in (select post_id from search5.post_words limit 1)', { rows: 1, search: 4 }],
     [`update ${liveSchema}.user_words set name_words = '{other}'`, { rows: 10, search: 2 }],
     [
       `insert into ${liveSchema}.posts select '00000000-0000-0000-0000-000000000000', id, 7, 7, null, null, '', null, false, null, false, false, false, false, null, null, null, null, null, null, null, null, null, null, 0, 0, 0, 0, 0, null, null, null, null, false, false from ${liveSchema}.users where handle = $9`,

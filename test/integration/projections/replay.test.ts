@@ -146,7 +146,7 @@ describe('replay', () => {
     const writer = createWriter();
     const { database, reach, running } = await postgres.project(writer.log);
     await reach(await writeHistory(writer));
-    await database.query({ text: `drop schema starling, ${live}, statistics2, search4 cascade` });
+    await database.query({ text: `drop schema starling, ${live}, statistics2, search5 cascade` });
     await writer.post(1, 999_998);
     const stopped = async () => (await Promise.all(running.map((each) => each.status()))).every(({ stoppedBy }) => stoppedBy !== null);
     await eventually(stopped, 'the projections have stopped', 20_000);

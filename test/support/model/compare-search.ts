@@ -2,7 +2,8 @@ import { live } from '../../../src/network/model/sql/live-schema.ts';
 import { crc32 } from 'node:zlib';
 import type { PostId } from '../../../src/network/model/values/post-id.ts';
 import type { UserId } from '../../../src/events/ids.ts';
-import { splitName, userWordsSql } from '../../../src/network/feeds/search/tables.ts';
+import { splitName } from '../../../src/network/feeds/search/name-words.ts';
+import { userWordsSql } from '../../../src/network/feeds/search/tables.ts';
 import { authorWord } from '../../../src/network/feeds/search/terms.ts';
 import { textArray } from '../../../src/projections/postgres/database.ts';
 import { tokenizeForIndex } from '../../../src/text/search-words.ts';
@@ -30,7 +31,7 @@ export async function compareSearch({ session, findings, signal }: CompareContex
       if (Number(row!.count) !== count) findings.addFault('search', `${what}: a word has ${row!.count} hits instead of ${count}`);
     }
   };
-  await compare('posts', postWords, 'search4.post_words where words @> $1::text[]');
+  await compare('posts', postWords, 'search5.post_words where words @> $1::text[]');
   await compare('people', userWords, `${live}.user_words where ${userWordsSql} @@ array_to_tsvector($1::text[])::text::tsquery`);
   findings.markChecked('read models', { 'words searched': postWords.counts.size + userWords.counts.size });
 }

@@ -7,7 +7,7 @@ import { hiddenPostIds, postHiding } from '../../content/removals/hiding.ts';
  * Increment this in any release that changes a table or its terms, and list the old schema under `formerSchemas`. Increment `tablesVersion`
  * too, because that is how nodes know when the old schema can be dropped.
  */
-const version = 4;
+const version = 5;
 
 export const searchSchema = `search${version}`;
 
@@ -16,7 +16,7 @@ export const searchProjection = createProjection({
   name: 'search',
   schema: searchSchema,
   version,
-  formerSchemas: ['search1', 'search2', 'search3'],
+  formerSchemas: ['search1', 'search2', 'search3', 'search4'],
   isAuxiliary: true,
   weight: 3,
   // Search has no subscribers, and a query that needs newer rows ends the pause.

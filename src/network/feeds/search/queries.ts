@@ -32,14 +32,17 @@ export const rankedResultsMax = 100;
 const newestPerEntry = 25;
 
 export interface PostSearch {
-  /** A post must have all of these words and terms. */
+  /** A post must have all of these words. */
   readonly words: readonly string[];
+  /** It must also have these, for which no other form or longer word can stand. */
+  readonly terms?: readonly string[];
   /** Each list starts with one of `words`, for which the others can stand. */
   readonly forms?: readonly (readonly string[])[];
   readonly authors: readonly (UserId | null)[];
   /** A post must have one of these terms. */
   readonly dates?: readonly string[] | undefined;
   readonly inLibrary?: boolean;
+  readonly outsideLibrary?: boolean;
   /** The words may also be the beginnings of longer words. */
   readonly matchesPrefixes?: boolean;
   /** Also searches the channels that the viewer can read. */
@@ -150,23 +153,35 @@ export function searchPosts(
   db: Queryable,
   logId: LogId,
   viewer: UserId | null,
-  { words, forms = [], authors, dates, inLibrary = false, matchesPrefixes = false, includesChannels = false, channelId }: PostSearch,
+  search: PostSearch,
   range: PageRange,
 ): Promise<Page<PostRow>> {
+  const { words, forms = [], authors, dates, channelId } = search;
+  const { inLibrary = false, outsideLibrary = false, matchesPrefixes = false, includesChannels = false } = search;
   const values: (string | null)[] = [viewer];
   // `$1` and `$2` are the bounds of the page.
   const bind: Bind = (value) => `$${values.push(value) + 2}`;
-  const exact = words.filter((word) => !forms.some(([first]) => first === word));
-  const prefixes = matchesPrefixes ? exact.filter((word) => !word.includes(':') && prefixTerm(word)) : [];
+  const exact = [...(search.terms ?? []), ...authors.map(authorWord)];
+  const withoutForms = words.filter((word) => !forms.some(([first]) => first === word));
+  const prefixes = matchesPrefixes ? withoutForms.filter((word) => !exact.includes(word) && prefixTerm(word)) : [];
   // An empty search looks for the empty word, which no post has.
-  const terms = words.length + authors.length === 0 && !dates && !inLibrary ? [''] : [...exact, ...authors.map(authorWord)];
+  const terms = words.length + exact.length === 0 && !dates && !inLibrary ? [''] : [...withoutForms, ...exact];
   const conditions = [
     ...(terms.length > 0 ? [hasAllTerms(bind, terms, prefixes)] : []),
     ...forms.map((each) => hasOneTerm(bind, each, matchesPrefixes)),
     ...(dates ? [hasOneTerm(bind, dates, false)] : []),
+    ...(outsideLibrary ? [() => `not exists (select from (${library}) own (id) where own.id = post_id offset 0)`] : []),
   ];
   const match: Match = (span) => conditions.map((condition) => condition(span)).join(' and ') || 'true';
-  const flags = [terms.length > 0, prefixes.length > 0, matchesPrefixes, dates !== undefined, inLibrary, authors.length > 0];
+  const flags = [
+    terms.length > 0,
+    prefixes.length > 0,
+    matchesPrefixes,
+    dates !== undefined,
+    inLibrary,
+    outsideLibrary,
+    authors.length > 0,
+  ];
   const variant = `${flags.map(Number).join('')} ${forms.length}`;
   const toList = inLibrary ? matchingInLibrary : matchingPosts;
   // History is not divided into spans.

@@ -1,4 +1,4 @@
-import type { Handle } from '../../../platform/handle.ts';
+import { generatedHandlePrefix, type Handle } from '../../../platform/handle.ts';
 import type { LogId, UserId } from '../../../events/ids.ts';
 import { plainArray, textArray, type Queryable } from '../../../projections/postgres/database.ts';
 import type { PopularityCache } from './popular.ts';
@@ -120,6 +120,8 @@ async function findMatches(db: Queryable, words: readonly string[]): Promise<Use
   if (words.length === 0) return [];
   const initials = words.filter((word) => [...word].length <= 2);
   const longer = words.filter((word) => !initials.includes(word));
+  // The handle index cannot skip the generated handles.
+  const handleStart = words.length === 1 && !words[0]!.startsWith(generatedHandlePrefix.slice(0, words[0]!.length)) ? words[0] : null;
   const [hasLonger, hasInitials] = [longer.length > 0, initials.length > 0];
   const found = await db.query<{ id: UserId }>({
     name: `some-fitting-users ${hasLonger} ${hasInitials}`,
@@ -129,7 +131,7 @@ async function findMatches(db: Queryable, words: readonly string[]): Promise<Use
           where ${hasLonger ? matchesQuery : '$1::text is null'} and ${hasInitials ? `${userInitialsSql} @> $3::text[]` : '$3::text is null'})
       select id from by_handle where (select count(*) from by_handle) > ${rankAllMax}
       union all select user_id from by_word limit ${rankAllMax + 1}`,
-    values: [hasLonger ? prefixQuery(longer) : null, words.length === 1 ? words[0] : null, hasInitials ? textArray(initials) : null],
+    values: [hasLonger ? prefixQuery(longer) : null, handleStart, hasInitials ? textArray(initials) : null],
   });
   return found.map(({ id }) => id);
 }

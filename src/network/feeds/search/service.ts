@@ -7,7 +7,6 @@ import { badUserInput } from '../../../gateway/errors.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
 import type { Page, PageRange } from '../../../projections/pages.ts';
 import { parseHashtagPrefix } from '../../../text/entities.ts';
-import { tokenizeQuery } from '../../../text/search-words.ts';
 import { isStaff, loadChannel } from '../../content/channels/service/access.ts';
 import { emptyConnection, viewerCanRead } from '../../content/channels/service/read.ts';
 import { parseChannelId, type ChannelRow } from '../../model/values/channel.ts';
@@ -20,7 +19,9 @@ import { parseAccountInput, parseUserInput } from '../../model/lookups.ts';
 import type { PostRow } from '../../model/rows/post-row.ts';
 import { waitForAtLeast, type AtLeast } from '../../model/read-your-writes.ts';
 import type { UserRow } from '../../model/rows/user-row.ts';
-import { hasAnyTerm, parsePostSearch } from './parse-search.ts';
+import { toPostCheck } from './check-post.ts';
+import { splitNameQuery } from './name-words.ts';
+import { parsePostSearch } from './parse-search.ts';
 import { searchPosts, type RankedResults, type HashtagRow } from './queries.ts';
 import { searchChannels } from './search-channels.ts';
 import { searchHashtags } from './search-hashtags.ts';
@@ -43,25 +44,27 @@ export const searchCursorKind = (type: SearchType, text: string): CursorKind => 
 export async function searchForPosts(context: Context, input: SearchInput): Promise<Connection<PostRow>> {
   const { text, kind, range } = await prepareSearch(context, 'POSTS', input);
   const { database, searchIndex, logId, clock } = context.services;
-  const { excluded, ...search } = parsePostSearch(text, (handleInput) => resolveAuthor(handleInput, context), clock.now());
-  const viewer = search.inLibrary ? viewerOf(context) : context.viewerId;
+  const { checks, ...search } = parsePostSearch(text, (handleInput) => resolveAuthor(handleInput, context), clock.now());
+  const viewer = search.inLibrary || search.outsideLibrary ? viewerOf(context) : context.viewerId;
   const channelId = typeof input.channel === 'string' ? await findReadableChannelId(context, input.channel) : undefined;
   if (channelId === null) return emptyConnection(context);
-  const forms = input.wordForms === false ? [] : await findWordForms(database, search.words, await languagesOf(context, input));
+  const formsOf = async (words: readonly string[]) =>
+    input.wordForms === false || words.length === 0 ? [] : findWordForms(database, words, await languagesOf(context, input));
+  const [forms, excludedForms] = await Promise.all([formsOf(search.words), formsOf(checks.excludedWords)]);
   const options = { forms, matchesPrefixes: input.broad ?? false, includesChannels: input.includeChannels ?? true, channelId };
   await searchIndex.waitUntilCurrent();
   const read = async (part: PageRange) =>
     toConnection(await searchIndex.read((db) => searchPosts(db, logId, viewer, { ...search, ...options }, part)), logId, (row) =>
       postEdge(kind, row),
     );
-  return withoutMutedWords(context, 'public', range, read, excluded.length > 0 ? (post) => !hasAnyTerm(post, excluded) : undefined);
+  return withoutMutedWords(context, 'public', range, read, toPostCheck(checks, excludedForms.flat()));
 }
 
 export async function searchForUsers(context: Context, input: SearchInput): Promise<Connection<UserRow>> {
   const { text, kind, range } = await prepareSearch(context, 'USERS', input);
   const { database, logId, popular } = context.services;
   const search = {
-    words: tokenizeQuery(text),
+    words: splitNameQuery(text),
     handle: parseAccountInput(text) ?? null,
     isLookup: text.trim().startsWith('@'),
     includesProfiles: input.broad ?? false,
@@ -83,7 +86,7 @@ export async function searchForChannels(context: Context, input: SearchInput): P
   const { text, kind, range } = await prepareSearch(context, 'CHANNELS', input);
   const { database, logId } = context.services;
   const list = isProduct(context) || (await isStaff(context)) ? 'all' : 'listed';
-  const { rows: ids, position } = await searchChannels(database, logId, context.viewerId, { words: tokenizeQuery(text), list });
+  const { rows: ids, position } = await searchChannels(database, logId, context.viewerId, { words: splitNameQuery(text), list });
   const rows = await Promise.all(ids.map(async (id) => (await loadChannel(context, id))!));
   return rankedConnection({ rows, position }, kind, range, logId);
 }

@@ -5,6 +5,7 @@ import { isPublic } from '../../content/posts/details.ts';
 import { postTime, type PostId } from '../../model/values/post-id.ts';
 import type { PostContent, PostCreated } from '../../content/posts/events.ts';
 import { tokenizeForIndex } from '../../../text/search-words.ts';
+import { splitName } from './name-words.ts';
 import { authorWord, dateTerms, propertyTerms, textTerms } from './terms.ts';
 import type { PostEdited } from '../../content/edits/events.ts';
 import { isChannelId } from '../../model/values/channel.ts';
@@ -242,9 +243,4 @@ function toWordRow(post: PostCreated, eventContext: EventContext) {
 function searchedText(text: string, details: PostContent['details']): string {
   if (details === undefined) return text;
   return [details.contentWarning, text, ...(details.media ?? []).map(({ description }) => description)].filter(Boolean).join(' ');
-}
-
-/** Splits at underscores too, so that both "june_m" and "moves" match "june_moves". */
-export function splitName(name: string): string[] {
-  return tokenizeForIndex(`${name} ${name.replaceAll('_', ' ')}`);
 }

@@ -1,9 +1,10 @@
 import type { UserId } from '../../../events/ids.ts';
+import { extractEntities } from '../../../text/entities.ts';
 import { mayHaveLink } from '../../../text/links.ts';
 import { textParts } from '../../../text/text-parts.ts';
 import { tokenizeForIndex } from '../../../text/search-words.ts';
 
-// Search operators use the same index as words: a post has terms for its author, its properties and its date. These cannot collide with
+// Search operators use the same index as words: a post has terms for its author, its hashtags, its properties and its date. These cannot collide with
 // words.
 
 export function authorWord(author: UserId | null): string {
@@ -29,8 +30,11 @@ export function propertyTerms({ text = '', media, sensitive, language, isReply, 
     isReply && 'is:reply',
     sensitive && 'is:sensitive',
     language ? languageTerm(language) : undefined,
+    ...extractEntities(text).hashtags.map(({ key }) => hashtagTerm(key)),
   ].filter((term) => typeof term === 'string');
 }
+
+export const hashtagTerm = (key: string): string => `#${key}`;
 
 export const languageTerm = (tag: string): string => `language:${tag.split('-')[0]}`;
 

@@ -6,11 +6,69 @@ import { arabicFormsOf } from './arabic-forms.ts';
 // it tries a language's endings, and keeps the results to which PostgreSQL's stemmer gives the same stem.
 
 /** Endings are folded like the words, so they have no accents. */
-const grammars = new Map([
-  ['en', { stemmer: 'english_stem', endings: 's e es y ies ied ed ing ings', doubles: true }],
-  ['de', { stemmer: 'german_stem', endings: 'e n s en er es em ern' }],
-  ['es', { stemmer: 'spanish_stem', endings: 's a e o as es os ar er ir ado ada ados adas' }],
-  ['fr', { stemmer: 'french_stem', endings: 's e es x al ale ales aux er ez' }],
+interface Grammar {
+  readonly stemmer: string;
+  readonly endings: string;
+  /** An ending can double the last letter, as in "running". */
+  readonly doubles?: boolean;
+  /** Regular forms to which the stemmer gives different stems. Every base that matches takes all the endings, and "-" stands for none. */
+  readonly unstemmed: readonly (readonly [base: RegExp, endings: string])[];
+}
+
+const grammars = new Map<string, Grammar>([
+  [
+    'en',
+    {
+      stemmer: 'english_stem',
+      endings: 's e es y ie ies ied ed ing ings ying',
+      doubles: true,
+      unstemmed: [
+        [/...u$/, '- s'],
+        [/.[aiu]s$|.ns$/, '- es'],
+        [/.iz$/, '- zes'],
+        [/^[aeo](.)\1$|ff$/, '- s ed ing'],
+      ],
+    },
+  ],
+  [
+    'de',
+    {
+      stemmer: 'german_stem',
+      endings: 'e n s en er es em ern',
+      unstemmed: [
+        [/...in$/, '- nen'],
+        [/.[iu]s$/, '- se sen'],
+        [/..[aiouy]$/, '- s'],
+        [/..el$/, '- n'],
+        [/[hlr]s$/, '- e en'],
+      ],
+    },
+  ],
+  [
+    'es',
+    {
+      stemmer: 'spanish_stem',
+      endings: 's a e o as es os ar er ir ado ada ados adas',
+      unstemmed: [
+        [/..[aeiou]$/, '- s'],
+        [/.[aeiou][djlnrsy]$/, '- es'],
+        [/.[aeiou]$/, 'z ces'],
+      ],
+    },
+  ],
+  [
+    'fr',
+    {
+      stemmer: 'french_stem',
+      endings: 's e es x al ale ales aux er ez',
+      unstemmed: [
+        [/..[^sxz]$/, '- s'],
+        [/[aeo]u$/, '- x'],
+        [/...$/, 'al aux'],
+        [/...$/, 'ail aux'],
+      ],
+    },
+  ],
 ]);
 
 /** Shorter words are mostly abbreviations and particles. */
@@ -21,10 +79,7 @@ const latinWord = /^[a-z]{3,}$/;
  * @param languages Language tags. Unsupported ones are ignored.
  */
 export async function findWordForms(db: Queryable, words: readonly string[], languages: readonly string[]): Promise<string[][]> {
-  const longest = words
-    .filter((word) => !word.includes(':'))
-    .toSorted((a, b) => b.length - a.length)
-    .slice(0, limits.searchInflectedWordsMax);
+  const longest = words.toSorted((a, b) => b.length - a.length).slice(0, limits.searchInflectedWordsMax);
   const wanted = [...new Set(languages.flatMap((tag) => grammars.get(tag.split('-')[0]!.toLowerCase()) ?? []))];
   const candidates = longest
     .filter((word) => latinWord.test(word))
@@ -41,26 +96,35 @@ export async function findWordForms(db: Queryable, words: readonly string[], lan
       ...new Set([
         word,
         ...arabicFormsOf(word),
-        ...unstemmedPluralsOf(word),
+        ...(latinWord.test(word) ? wanted.flatMap((grammar) => unstemmedFormsOf(word, grammar)) : []),
         ...found.filter((row) => row.word === word).map(({ form }) => form),
       ]),
     ])
     .filter((forms) => forms.length > 1);
 }
 
-/** The English stemmer leaves a final "us" alone, and so separates "menu" from "menus" and "bus" from "buses". */
-function unstemmedPluralsOf(word: string): string[] {
-  const [, inU] = /^([a-z]{3,}u)s?$/.exec(word) ?? [];
-  const [, inUs] = /^([a-z]+us)(?:es)?$/.exec(word) ?? [];
-  return [...(inU ? [inU, `${inU}s`] : []), ...(inUs ? [inUs, `${inUs}es`] : [])];
+function unstemmedFormsOf(word: string, { unstemmed }: Grammar): string[] {
+  return unstemmed.flatMap(([pattern, list]) => {
+    const endings = list.replace('-', '').split(' ');
+    return withEach(
+      basesOf(word, endings).filter((base) => pattern.test(base)),
+      endings,
+    );
+  });
 }
 
-/** If `doubles` is set, an ending can double the last letter, as in "running". */
-function inflect(word: string, grammar: { readonly endings: string; readonly doubles?: boolean }): string[] {
+function inflect(word: string, grammar: Grammar): string[] {
   const endings = ['', ...grammar.endings.split(' ')];
-  const bases = endings
-    .filter((ending) => word.endsWith(ending))
-    .map((ending) => word.slice(0, word.length - ending.length))
-    .flatMap((base) => (grammar.doubles ? [base, base.at(-1) === base.at(-2) ? base.slice(0, -1) : base + base.slice(-1)] : base));
-  return [...new Set(bases.flatMap((base) => endings.map((ending) => base + ending)))];
+  const bases = basesOf(word, endings);
+  const doubled = grammar.doubles ? bases.map((base) => (base.at(-1) === base.at(-2) ? base.slice(0, -1) : base + base.slice(-1))) : [];
+  // Older stemmers take "added" for a form of "ad".
+  const isDoubled = (base: string, at: number) => Math.min(base.length, bases[at]!.length) > 2;
+  return withEach([...bases, ...doubled.filter(isDoubled)], endings);
 }
+
+const basesOf = (word: string, endings: readonly string[]): string[] =>
+  endings.filter((ending) => word.endsWith(ending)).map((ending) => word.slice(0, word.length - ending.length));
+
+const withEach = (bases: readonly string[], endings: readonly string[]): string[] => [
+  ...new Set(bases.flatMap((base) => endings.map((ending) => base + ending))),
+];

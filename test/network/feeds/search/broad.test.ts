@@ -101,3 +101,11 @@ test('announcements can be searched', async () => {
     [],
   ]);
 });
+
+test('a generated handle is found only as a whole, even if it is also the name', async () => {
+  const { handle } = await join('user_e0123456789abcde');
+  for (const text of ['u', 'user', 'user_e', 'e', 'e012']) expect(await find(site.root, text, 'USERS'), text).not.toContain(handle);
+  for (const text of [handle, `@${handle.toUpperCase()}`]) expect(await find(site.root, text, 'USERS'), text).toEqual([handle]);
+  const { moderation } = await site.root.ask(`{ moderation { members(text: "${handle}") { edges { node { handle } } } } }`);
+  expect(moderation.members.edges).toEqual([{ node: { handle } }]);
+});

@@ -38,7 +38,7 @@ test('searching span by span finds all posts in order, and reads few rows per pa
     expect(found).toEqual(await database.query({ text, values: [words, mutedId] }));
   }
   const read = await database.transaction({}, async (session) => {
-    const text = `select (seq_tup_read + idx_tup_fetch)::int as rows from pg_stat_xact_user_tables where relid = 'search4.post_words'::regclass`;
+    const text = `select (seq_tup_read + idx_tup_fetch)::int as rows from pg_stat_xact_user_tables where relid = 'search5.post_words'::regclass`;
     const rowsRead = async () => (await session.query<{ rows: number }>({ text }))[0]!.rows;
     await session.query({ text: 'set local plan_cache_mode = force_generic_plan' });
     const before = await rowsRead();

@@ -43,6 +43,9 @@ describe('search operators', () => {
     ['language:tl', 'plain'],
     ['owl in:library', 'reply plain'],
     ['in:library', 'reply plain'],
+    ['owl -in:library', 'quote picture'],
+    ['owl -before:2020-02-03 -during:2020-02-03 -has:media', 'quote reply plain'],
+    ['owl -after:2020-02-03', ''],
     ['from:me after:2020-02-03 before:9999-01-01', 'reply'],
     ['owl before:2020-02-03', ''],
     ['owl after:2020-', ''],
@@ -57,6 +60,8 @@ describe('search operators', () => {
     await post('new', '2020-01-01T00:00:01Z');
     expect(await find('before:2020-01-01')).toBe('old');
     expect(await find('during:2020-01-01 in:library')).toBe('new');
+    expect(await find('before:2021-01-01 -during:2020-01-01')).toBe('old');
+    expect(await find('before:2021-01-01 -in:library', bea)).toBe('new old');
     expect(await find('after:2019-12-31 before:2021-03-04')).toBe('new');
     expect(await find('after:2019-10-17 before:2020-01-02')).toBe('new old');
   });

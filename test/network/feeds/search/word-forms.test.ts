@@ -13,6 +13,10 @@ async function find(user: Member, text: string, options = ''): Promise<string[]>
 
 test.for([
   ['en', 'fee fees, meeting meetings, party parties, box boxes, run running, vote voted voting, bus buses, menu menus'],
+  ['en', 'add adds added adding, bluff bluffing, gas gases, canvas canvases, lens lenses, quiz quizzes, die dies died dying'],
+  ['de', 'Freundin Freundinnen, Ergebnis Ergebnisse Ergebnissen, Bus Busse, Kugel Kugeln, Impuls Impulse'],
+  ['es', 'luz luces, vez veces, lápiz lápices, día días, mes meses, país países, ley leyes'],
+  ['fr', 'jeu jeux, bijou bijoux, travail travaux, rue rues'],
   ['de', 'Haus Häuser Häusern, Sitzung Sitzungen, Beitrag Beiträge, Auto Autos'],
   ['es-MX', 'cuota cuotas, reunión reuniones, socio socias, votación votaciones'],
   ['fr', 'réunion réunions, bateau bateaux, journal journaux, année années, vélo vélos'],
@@ -27,8 +31,8 @@ test.for([
 
 test('a word does not find others that only look like its forms', async () => {
   const ann = await join();
-  await ann.post('news feed care thing بحر');
-  for (const text of ['new', 'fee', 'car', 'the', 'حر']) expect(await find(ann, `${text} from:me`), text).toEqual([]);
+  await ann.post('news feed care thing added بحر');
+  for (const text of ['new', 'fee', 'car', 'the', 'ads', 'حر']) expect(await find(ann, `${text} from:me`), text).toEqual([]);
 });
 
 test('forms combine with other words, prefixes and operators, also in Mastodon apps', async () => {

@@ -2,11 +2,11 @@ import { limits } from '../../../../config/limits.ts';
 import { Edge, pageRange, toConnection, type Connection, type PageArguments } from '../../../../gateway/connections.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
 import { serverMessage } from '../../../../i18n/server-message.ts';
-import { tokenizeQuery } from '../../../../text/search-words.ts';
 import type { Context } from '../../../model/context.ts';
 import { parseHandleInput, findHandle } from '../../../model/lookups.ts';
 import { requireReviewer } from '../../../moderation/cases/service/access.ts';
 import type { ModeratedAccount } from '../../../moderation/decisions/accounts.ts';
+import { splitNameQuery } from '../../search/name-words.ts';
 import { searchAccounts, type MemberFilter } from '../account-queries.ts';
 
 export interface MemberSearch extends MemberFilter, PageArguments {
@@ -25,7 +25,7 @@ export async function searchMembers(context: Context, input: MemberSearch): Prom
     throw badUserInput(serverMessage('error.searchTooLong', { max: limits.searchLengthMax, length: text.length }));
   const search = {
     ...input,
-    words: text === '' ? undefined : tokenizeQuery(parseHandleInput(text) ?? text),
+    words: text === '' ? undefined : splitNameQuery(parseHandleInput(text) ?? text),
     // An invalid handle matches nobody.
     inviterHandle: input.invitedBy ? ((await findHandle(input.invitedBy, context)) ?? '') : undefined,
     operators: operators.named,

@@ -1,7 +1,7 @@
 import { userIdOf } from '../../../../events/ids.ts';
 import { requireServerKey } from '../../../../gateway/context.ts';
 import { apiError } from '../../../../gateway/errors.ts';
-import type { Handle } from '../../../../platform/handle.ts';
+import { toGeneratedHandle, type Handle } from '../../../../platform/handle.ts';
 import type { Context, NetworkServices } from '../../../model/context.ts';
 import { parseHandleInput, findHandle } from '../../../model/lookups.ts';
 import { fail, type Result } from '../../../model/result.ts';
@@ -78,7 +78,7 @@ export async function isHandleReserved(services: HandleServices, handle: Handle)
 /** Handles are never reused, so a deleted user who returns with the same one gets a suffix. Their external id is gone, so anyone else does too. */
 async function chooseHandle({ database, namespace, random }: NetworkServices, requested: string | undefined): Promise<Handle | undefined> {
   const randomHex = (bytes: number) => Buffer.from(random.bytes(bytes)).toString('hex');
-  const handle = parseHandleInput(requested ?? `user_${randomHex(8)}`);
+  const handle = parseHandleInput(requested ?? toGeneratedHandle(randomHex(8)));
   if (handle === undefined || !(await isDeleted(database, userIdOf(handle, namespace)))) return handle;
   return parseHandleInput(`${handle.slice(0, 23)}_${randomHex(3)}`);
 }

@@ -1,5 +1,5 @@
 import { userIdOf } from '../../../../events/ids.ts';
-import type { Handle } from '../../../../platform/handle.ts';
+import { toGeneratedHandle, type Handle } from '../../../../platform/handle.ts';
 import { isDeleted } from '../../../identity/external-users/queries.ts';
 import { assign, type Assigner } from '../../../identity/external-users/service/assign.ts';
 import { isHandleReserved } from '../../../identity/external-users/service/users.ts';
@@ -156,5 +156,5 @@ async function createUser(services: MigrationServices, row: UserRow): Promise<Ou
  */
 function generateHandle({ siteKey, random }: MigrationServices, externalId: string): Handle {
   const digits = siteKey?.digest('handle of a migrated user', externalId) ?? Buffer.from(random.bytes(8)).toString('hex');
-  return `user_${digits.slice(0, 16)}` as Handle;
+  return toGeneratedHandle(digits);
 }
