@@ -12,6 +12,7 @@ import {
   setLost,
   type ExpectedFile,
 } from '../../network/instance/media/expected-files.ts';
+import { recreateNeededUploads } from '../../network/instance/media/sweeper.ts';
 import type { Node } from '../../node/node.ts';
 import type { Database } from '../../projections/postgres/database.ts';
 import { readBackupLocation } from '../../network/instance/continuous-backup/table.ts';
@@ -53,6 +54,7 @@ export async function repairMedia(
   const startedAt = clock.monotonicMs();
   const options = { clock, signal: context.signal };
   const backups = await (from ? findBackups(from, options) : findOwnBackups(database, options));
+  await database.transaction({ noTimeout: true }, recreateNeededUploads);
   const { checked, damaged } = await findDamagedFiles(ports, context);
   const repaired: MediaKey[] = [];
   const remaining = () => [...damaged.values()].filter(({ isLost }) => !isLost);

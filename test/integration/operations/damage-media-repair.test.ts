@@ -4,6 +4,9 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { readConfig } from '../../../src/config/config.ts';
 import { storedPath } from '../../../src/media/store/file-store.ts';
 import type { MediaKey } from '../../../src/media/store/media-store.ts';
+import { storeAt } from '../../../src/media/storage.ts';
+import { rebuildUploadsJob } from '../../../src/network/instance/media/rebuild-uploads.ts';
+import { deleteUploadRow } from '../../../src/network/instance/media/uploads.ts';
 import type { CreatedBackup } from '../../../src/operations/backup/create-backup.ts';
 import { restoreBackup } from '../../../src/operations/backup/restore.ts';
 import type { ControlRequest } from '../../../src/operations/control/protocol.ts';
@@ -132,6 +135,28 @@ test('a file that was given up no longer fails backups or verify, and can still 
   expect((await backUp('lacking.tar.gz')).damage).toHaveLength(1);
   // Without a location, it uses the site's continuous backup.
   expect(await run('repair-media', { giveUp: false })).toMatchObject({ repaired: [key] });
+});
+
+test('an image that a restore has left without a row and files is reported, and can be given up or repaired', async () => {
+  const { id } = images[1]!;
+  const keys = [`${id}.original`, `${id}.small`] as const;
+  const { readSide, log, clock, logger, media } = system.node;
+  async function loseImage() {
+    await deleteUploadRow(readSide!.database, id);
+    for (const key of keys) await rm(pathOf(key));
+  }
+  await loseImage();
+  await rebuildUploadsJob({ ...readSide!, log, clock, logger }, storeAt(media!, clock)).run(quiet().signal);
+  expect((await statusOf(system)).problems).toEqual([expect.stringContaining(`${id}.original is missing`)]);
+  await backUp('without.tar.gz');
+  expect(await repair('without.tar.gz', true)).toMatchObject({ givenUp: keys, remaining: [] });
+  expect(await known()).toEqual([]);
+  expect((await repair('sound.tar.gz')).repaired).toEqual(keys);
+
+  // The repair does not depend on the job, which does not run on a stopped site.
+  await loseImage();
+  expect((await repair('sound.tar.gz')).repaired).toEqual(keys);
+  expect((await download(`${system.urls[0]}/media/${id}/small`)).status).toBe(200);
 });
 
 test('deleting a post ends the damage of its image, and a repair does not bring the image back', async () => {

@@ -56,13 +56,15 @@ async function select(db: Queryable, selection: string, value: string): Promise<
   return expected;
 }
 
+export const missingFile = (key: MediaKey): Damage => ({ part: 'media', subject: key, reason: `${key} is missing` });
+
 /** `found` is undefined for a missing file, and has no checksum if the file was not read. */
 export function compareFile(
   { key, digest }: ExpectedFile,
   found: { readonly bytes: number; readonly sha256?: string } | undefined,
 ): Damage | undefined {
   const damage = (problem: string): Damage => ({ part: 'media', subject: key, reason: `${key} ${problem}` });
-  if (found === undefined) return damage('is missing');
+  if (found === undefined) return missingFile(key);
   if (digest === undefined) return undefined;
   if (found.bytes !== digest.bytes) return damage(`has ${found.bytes} bytes instead of ${digest.bytes}`);
   return (found.sha256 ?? digest.sha256) === digest.sha256 ? undefined : damage('does not match its checksum');

@@ -2,12 +2,16 @@ import type { EventLog } from '../../../events/event-log.ts';
 import { unpackPosition } from '../../../events/position.ts';
 import type { GatewayServices } from '../../../gateway/context.ts';
 import type { Variant } from '../../../media/image.ts';
-import type { MediaStore } from '../../../media/store/media-store.ts';
+import type { MediaKey, MediaStore } from '../../../media/store/media-store.ts';
 import { readFiles } from '../../../media/store/read-files.ts';
 import { plainArray, type Database } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/sql/live-schema.ts';
+import type { Damage } from '../../../platform/damage.ts';
+import { clearMediaDamage, reportDamage } from '../damage/record.ts';
+import { missingFile } from './expected-files.ts';
 import { imagesInEvent } from './images-in-event.ts';
 import { recountStorage } from './quota.ts';
+import { recreateNeededUploads } from './sweeper.ts';
 import { insertMissingUploads, isLastingUse } from './uploads.ts';
 import type { PeriodicJob } from '../../model/jobs/job.ts';
 
@@ -27,6 +31,7 @@ export function rebuildUploadsJob(ports: Ports, store: MediaStore): PeriodicJob 
   async function run(signal: AbortSignal): Promise<number> {
     const end = (await ports.log.tail())?.position;
     if (end && !(await ports.caughtUp.waitFor(['network'], end, retryMs, true))) return retryMs;
+    await ports.database.transaction({ noTimeout: true }, recreateNeededUploads);
     await scanStoreOnce(ports.database, store, signal);
     await completeRows(ports, store, signal);
     await recountStorage(ports.database);
@@ -61,12 +66,16 @@ async function completeRows({ database, log }: Ports, store: MediaStore, signal:
       values: [after],
     });
     if (rows.length === 0) return;
+    const missing: Damage[] = [];
+    const complete: MediaKey[] = [];
     for (const { id, place } of rows) {
       signal.throwIfAborted();
       const files: { [Name in Variant]?: { bytes: number; sha256: string } } = {};
-      for await (const { variant, found } of readFiles(store, [id], signal))
+      for await (const { key, variant, found } of readFiles(store, [id], signal))
         if (found) files[variant] = { bytes: found.bytes, sha256: found.sha256 };
+        else if (place !== null) missing.push(missingFile(key));
       if (!files.original || !files.small) continue;
+      complete.push(`${id}.original`, `${id}.small`);
       const commit = place === null ? undefined : await log.commitAt(unpackPosition(log.id, place));
       const image = commit?.events.flatMap(imagesInEvent).find((each) => each.id === id);
       await database.query({
@@ -74,6 +83,8 @@ async function completeRows({ database, log }: Ports, store: MediaStore, signal:
         values: [id, image ? JSON.stringify(image) : null, JSON.stringify(files), files.original.bytes + files.small.bytes],
       });
     }
+    await clearMediaDamage(database, complete);
+    await reportDamage(database, missing);
     after = rows.at(-1)!.id;
   }
 }

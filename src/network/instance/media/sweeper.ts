@@ -93,13 +93,20 @@ export const isInUseAt = (now?: string): string =>
 export const isInUse = isInUseAt();
 
 /**
+ * Gives every image that must be kept a row, even if its files are missing, because only a row can be reported, repaired or given up. The
+ * uses are replayed from the log, whereas a restore or the loss of PostgreSQL can lose rows.
+ */
+export async function recreateNeededUploads(db: Queryable): Promise<void> {
+  await db.query({ text: insertMissingUploads(isRetained()) });
+}
+
+/**
  * Updates leases from the read model. An image that is no longer used gets one more lease, so that its owner can delete and redraft a post.
  * No statement here shortens an image's life.
  */
 async function updateLeases(db: Queryable): Promise<void> {
+  await recreateNeededUploads(db);
   const statements = [
-    // Recreates rows after the loss of PostgreSQL. The uses themselves are replayed from the log.
-    insertMissingUploads(isRetained()),
     `update starling.uploads set lease_ends = null, state = 'claimed' where lease_ends is not null and state <> 'going' and ${isInUse}`,
     `update starling.uploads set lease_ends = ${newLease} where lease_ends is null and not ${isInUse}`,
   ];
