@@ -79,6 +79,7 @@ export async function startConstantGateway(node: Node): Promise<ConstantGateway>
     pushCounts: {} as PushCounts,
     dashboard: {} as Dashboard,
     readBackups: async () => ({ soundAt: null, ageSeconds: null, continuous: null }),
+    readFindings: async () => [],
     eventFeed: {} as EventFeed,
     imports: {} as NetworkServices['imports'],
     listBestReplies: {} as NetworkServices['listBestReplies'],

@@ -17,6 +17,12 @@ groups:
         expr: max by (part) (starling_damage) > 0
         annotations:
           summary: 'Stored data is damaged ({{ $labels.part }}): keep your backups, and see `starling status` for the remedy'
+      # This also covers the problems that have no rule of their own.
+      - alert: StarlingNotWell
+        expr: max by (topic) (starling_findings{level=~"problem|degraded"}) > 0
+        for: 15m
+        annotations:
+          summary: '`starling status` and the dashboard report trouble ({{ $labels.topic }}), with its remedy'
       # This also fires if there has never been a backup. Remove it if you back up with other tools.
       - alert: StarlingBackupOld
         expr: time() - max(starling_backup_sound_timestamp_seconds) > 36 * 3600

@@ -23,6 +23,10 @@ import type { Tracer } from '../platform/tracing/tracer.ts';
 import type { IsBuilt } from '../projections/runner/initial-build.ts';
 import type { KnownDamage } from '../platform/damage.ts';
 import type { DataDirectory } from '../platform/disk/data-directory.ts';
+import type { Finding } from '../platform/findings.ts';
+import type { Role } from '../config/settings.ts';
+import type { Membership } from '../actors/cluster/members.ts';
+import type { DatabaseDamageWatch, ReadSide } from './read-side.ts';
 
 /** An application that runs on the engine, such as the social network in `network.ts`. */
 export interface Application {
@@ -37,6 +41,8 @@ export interface Application {
   initializeLog?(log: EventLog, clock: Clock): Promise<void>;
   /** Called once in each process, before it opens the database. */
   watchDamage?(ports: { readonly clock: Clock; readonly logger: Logger }): DamageWatch;
+  /** Looks for anything that an operator should know. It must not reject. */
+  inspect?(node: InspectedNode): Promise<readonly Finding[]>;
   /** Starts background tasks on the nodes that have the `projections` role. */
   startBackgroundTasks?(ports: BackgroundTaskPorts, config: Config, stack: ShutdownStack): Promise<void>;
   /** Called only on gateways, concurrently with the rest of startup, because GraphQL is the slowest part to load. */
@@ -44,11 +50,7 @@ export interface Application {
 }
 
 /** Keeps a record of the damaged data that a process meets. */
-export interface DamageWatch {
-  /** Gets every error of the log and the database. It must not throw. */
-  readonly observe: (error: unknown) => void;
-  /** Called in each process that has a database, once that is migrated. */
-  recordIn(database: Database, stack: ShutdownStack): void;
+export interface DamageWatch extends DatabaseDamageWatch {
   /** Called in a node's main process. */
   start(ports: DamagePorts, stack: ShutdownStack): Promise<NodeDamage>;
 }
@@ -63,6 +65,18 @@ export interface DamagePorts extends Pick<BackgroundTaskPorts, 'log' | 'clock' |
 export interface NodeDamage extends Pick<DamageWatch, 'observe'> {
   /** Returns the known damage of the whole site. While the record is out of reach, it returns what this node knows. */
   read(): Promise<readonly KnownDamage[]>;
+}
+
+export interface InspectedNode {
+  readonly roles: readonly Role[];
+  readonly directory: DataDirectory;
+  readonly log: EventLog;
+  readonly membership: Membership;
+  readonly readSide: ReadSide | undefined;
+  readonly media: Config['media'];
+  readonly damage: NodeDamage;
+  readonly ready: () => Promise<Readiness>;
+  readonly clock: Clock;
 }
 
 export interface BackgroundTaskPorts {
@@ -107,4 +121,5 @@ export interface GatewayPorts extends BackgroundTaskPorts {
   /** Undefined if the node has only one gateway process. */
   readonly siblings?: Siblings;
   readonly ready: () => Promise<Readiness>;
+  readonly readFindings: () => Promise<readonly Finding[]>;
 }

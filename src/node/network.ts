@@ -16,6 +16,7 @@ const network: Application = {
   stateTableSql,
   initializeLog,
   watchDamage,
+  inspect: async (node) => (await (await import('./findings/inspect-node.ts')).inspectNode(node)).findings,
   async startBackgroundTasks(ports, config, stack) {
     await startJobs(await loadProjectionNodeJobs(ports, config), ports, stack);
   },

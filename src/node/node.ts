@@ -10,6 +10,7 @@ import type { LmdbEventLog } from '../events/lmdb/log.ts';
 import type { GatewayServices } from '../gateway/context.ts';
 import type { Readiness } from '../gateway/http/server.ts';
 import { limits } from '../config/limits.ts';
+import type { Finding } from '../platform/findings.ts';
 import type { Logger } from '../platform/logger.ts';
 import { createMetrics, type Metrics } from '../platform/metrics.ts';
 import type { DatabaseTarget } from '../config/addresses/database.ts';
@@ -25,6 +26,7 @@ import { measureTransport } from '../transport/measured-transport.ts';
 import type { Transport } from '../transport/transport.ts';
 import { mainProcessRoles } from './cores/plan.ts';
 import type { Workers } from './cores/workers.ts';
+import { watchFindings } from './findings/watch-findings.ts';
 import { joinCluster } from './join-cluster.ts';
 import type { LaunchedDatabase } from './launch-database.ts';
 import { loadGateway } from './load-gateway.ts';
@@ -84,6 +86,8 @@ export interface Node {
   readonly throttle: Throttle;
   /** The readiness check, which tells a load balancer whether to route clients to this node. */
   readonly ready: () => Promise<Readiness>;
+  /** What `starling status` reports, at most a second old. */
+  readonly readFindings: () => Promise<readonly Finding[]>;
   /** The gateway's URL, if this node runs a gateway. */
   readonly url: string | undefined;
   /** The gateway's services, if it runs in this process. */
@@ -195,11 +199,19 @@ export async function startNode(application: Application, given: Config, options
   const commands = traceCommands(createCommandClient({ ...ports, ...(lossGuard && { canAppend: () => lossGuard.canAppend() }) }), tracer);
   const ready = createReadiness({ ...ports, readSide: readSide && withoutOptional(readSide), lossGuard });
 
-  const node = { ...ports, id, roles, startedAt, embeddedLog, logFailed, readSide, actors, commands, ready };
+  const inspected = { ...ports, roles, readSide, ready, damage, media: config.media };
+  const readFindings = watchFindings(async () => (await application.inspect?.(inspected)) ?? [], ports);
+
+  const node = { ...ports, id, roles, startedAt, embeddedLog, logFailed, readSide, actors, commands, ready, readFindings };
   await startMetrics(config, { ...ports, roles, ready, logDirectory: embeddedLog && directory.inside(logFolder) }, stack);
   const gateway: { readonly url: string; readonly services?: GatewayServices } | undefined = loadingGateway
     ? readSide && (await (await loadingGateway)({ ...node, ...readSide }, config, stack))
-    : target && (await workers?.startGateways(target, { ready, metrics: metrics.text, announce: membership.serve }, { ...ports, config }));
+    : target &&
+      (await workers?.startGateways(
+        target,
+        { ready, readFindings, metrics: metrics.text, announce: membership.serve },
+        { ...ports, config },
+      ));
   logger.info({ node: id, roles, elapsedMs: clock.now() - startedAt }, 'node started');
   return {
     ...node,

@@ -33,7 +33,6 @@ import { traceCaughtUp } from '../projections/runner/traced-caught-up.ts';
 import { subscribeTracedCommits } from '../transport/traced-commits.ts';
 import type { Transport } from '../transport/transport.ts';
 import { announceWaiters, watchWaiters } from './projection-waiters.ts';
-import type { DamageWatch } from './application.ts';
 
 /** The response timeout for a projection batch. It is long because a batch has thousands of rows and the server may be busy. */
 const batchTimeoutMs = 30_000;
@@ -67,6 +66,13 @@ export async function readStatuses({ database, projections, running: own }: Read
   return own.length > 0 ? Promise.all(own.map((projection) => projection.status())) : readProjectionStatuses(database, log, projections);
 }
 
+export interface DatabaseDamageWatch {
+  /** Gets every error of the log and the database. It must not throw. */
+  readonly observe: (error: unknown) => void;
+  /** Called in each process that has a database, once that is migrated. */
+  recordIn(database: Database, stack: ShutdownStack): void;
+}
+
 export interface ReadSidePorts {
   readonly nodeId: string;
   readonly log: EventLog;
@@ -83,7 +89,7 @@ export interface ReadSidePorts {
   readonly transport: Transport;
   readonly space: string;
   readonly throttle?: Throttle;
-  readonly damageWatch?: DamageWatch | undefined;
+  readonly damageWatch?: DatabaseDamageWatch | undefined;
   /** The folder in which a restore leaves the snapshots of read models. */
   readonly snapshotDirectory?: string;
   /** Called with the number of events in each applied batch. */

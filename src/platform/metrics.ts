@@ -96,6 +96,11 @@ export function createMetrics(options: { process?: boolean } = {}) {
     damage: gauge('starling_damage', 'Known damage that has not been repaired, by part: log, index, read-model, database or media', [
       'part',
     ]),
+    findings: gauge(
+      'starling_findings',
+      'What "starling status" reports on this node, by topic and level: problem, degraded, warning or note',
+      ['level', 'topic'],
+    ),
     soundBackupTime: gauge(
       'starling_backup_sound_timestamp_seconds',
       'Unix time of the last backup without damage, or 0 if this node knows of none',

@@ -22,7 +22,10 @@ beforeAll(async () => {
   directory = await createTempDir('machine-room');
   const dataDirectory = await createLivedInData(join(directory.path, 'data'));
   proxy = await startPathProxy('/sky');
-  starling = await startStarling({ dataDirectory, args: ['--operators', 'chief', '--name', 'actors-7', '--public-url', proxy.url] });
+  starling = await startStarling({
+    dataDirectory,
+    args: ['--operators', 'chief', '--name', 'actors-7', '--public-url', proxy.url, '--backup-to', join(directory.path, 'backup')],
+  });
   proxy.forwardTo(starling.url);
   browser = await startBrowser(chromium);
 });
@@ -46,6 +49,9 @@ test('shows an operator the nodes, shard owners and a post trace, behind a proxy
   expect(starling.output()).toContain('has no account yet. Create it with: npx starling user create chief');
   const data = join(directory.path, 'data');
   expect(await runScripted(['user', 'create', 'chief', '--data', data], 'correct horse\n')).toMatchObject({ exitCode: 0 });
+  expect(await runScripted(['members-only', 'on', '--data', data], '')).toMatchObject({ exitCode: 0 });
+  await page.open(`${proxy.url}/machine-room`);
+  await eventually(async () => /members only[\s\S]+Log in$/.test(await shown()), 'a members-only site offers the login', 20_000);
   const login = 'mutation { login(input: { handle: "chief", password: "correct horse" }) { token } }';
   const { token } = (await gql(starling.url, login)).login;
   await page.evaluate(`localStorage.setItem('starling:/sky/:token', ${JSON.stringify(JSON.stringify(token))}); location.reload()`);
@@ -60,11 +66,12 @@ test('shows an operator the nodes, shard owners and a post trace, behind a proxy
   // A page that is opened later still has the commands above.
   await page.evaluate("document.body.textContent = ''; location.reload()");
   await eventually(async () => /handled per second\s+[1-9]\d* in [\d.]+ (?:sec|min)/.test(await shown()), 'the history is shown', 20_000);
+  await eventually(async () => /Needs attention[\s\S]+on the same disk/.test(await shown()), 'the note about the backup is shown', 20_000);
   await upload(starling.url, token);
   expect(await shown()).not.toContain('is unavailable');
   await rename(join(data, 'media'), join(data, 'unmounted'));
   await eventually(
-    async () => /Media\s+1 stored[\s\S]+The media store is unavailable/.test(await shown()),
+    async () => /image requests return 503[\s\S]+Media\s+1 stored[\s\S]+The media store is unavailable/.test(await shown()),
     'the media store is reported as unavailable',
     20_000,
   );
@@ -81,6 +88,6 @@ test('shows an operator the nodes, shard owners and a post trace, behind a proxy
   })`;
   expect(Math.min(...(await page.evaluate<number[]>(widths)))).toBeGreaterThan(0);
 
-  // The 403 responses from before the login are expected.
-  expect(page.errors.filter((each) => !each.includes('403'))).toEqual([]);
+  // The 401 and 403 responses from before the login are expected.
+  expect(page.errors.filter((each) => !/40[13]/.test(each))).toEqual([]);
 });

@@ -11,7 +11,7 @@ import { startNatsServer } from '../support/nats-server.ts';
 import { eventually } from '../support/wait-for.ts';
 import { eventTypes } from '../../src/network/events.ts';
 import { measureStorage } from '../../src/node/storage.ts';
-import { findStorageWarnings } from '../../src/operations/status/storage-warnings.ts';
+import { findStorageWarnings } from '../../src/node/findings/storage-warnings.ts';
 
 const natsStream = 'STARLING_test';
 const stream = 'user-1' as StreamName;

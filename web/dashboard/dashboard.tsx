@@ -1,8 +1,9 @@
 import { useEffect } from 'preact/hooks';
 import { t } from '../base/texts.ts';
 import { Chart } from './chart.tsx';
-import { Backups, Damage } from './durability.tsx';
-import { durability, isDisconnected, pictures, accessError, runs, eventRates, start, state, type Rate } from './metrics.ts';
+import { Backups } from './backups.tsx';
+import { Findings } from './findings.tsx';
+import { backups, findings, isDisconnected, pictures, accessError, runs, eventRates, start, state, type Rate } from './metrics.ts';
 import { NodeActivity, Headline, Runs } from './history.tsx';
 import { Nodes } from './nodes.tsx';
 import { PostTrace } from './post-trace.tsx';
@@ -19,9 +20,6 @@ export function Dashboard() {
   if (current === null)
     return <main class="notice">{isDisconnected.value ? <p role="status">{disconnectedText}</p> : <p>{t('dashboard.loading')}</p>}</main>;
   const ofKind = (kind: string): readonly Rate[] => current.rates.filter((rate) => rate.kind === kind);
-  const { damage, backups } = durability.value ?? {};
-  const failure = pictures.value?.away ? t('dashboard.media.alert') : backups?.continuous?.failure && t('dashboard.backups.failing');
-  const alarm = isDisconnected.value ? disconnectedText : failure;
   return (
     <main class="dashboard">
       <header class="top">
@@ -29,9 +27,9 @@ export function Dashboard() {
           <img src="./icon.svg" alt="" width="40" height="40" />
           <h1>{t('dashboard.title')}</h1>
         </a>
-        {alarm ? <p role="status">{alarm}</p> : <Headline happenings={current.happenings} />}
+        {isDisconnected.value ? <p role="status">{disconnectedText}</p> : <Headline happenings={current.happenings} />}
       </header>
-      <Damage damage={damage ?? []} />
+      <Findings findings={findings.value} />
       <Chart
         title={t('dashboard.commands')}
         description={t('dashboard.commandsUnit')}
@@ -62,7 +60,7 @@ export function Dashboard() {
       <NodeActivity happenings={current.happenings} />
       <ReadModels projections={current.projections} replay={current.replay} />
       <Runs runs={runs.value} />
-      {backups && <Backups {...backups} />}
+      {backups.value && <Backups {...backups.value} />}
       {pictures.value && <MediaStatus {...pictures.value} />}
     </main>
   );

@@ -6,8 +6,8 @@ import {
   systemStateQuery,
   runsQuery,
   pictureStatusQuery,
-  durabilityQuery,
-  type DurabilityQuery,
+  healthQuery,
+  type HealthQuery,
   type ThroughputSubscription,
   type SystemStateQuery,
   type RunsQuery,
@@ -22,7 +22,8 @@ export type State = SystemStateQuery['machineRoom'];
 export type Node = State['nodes'][number];
 export type Trace = State['posts'][number];
 export type PictureStatus = PictureStatusQuery['machineRoom']['pictures'];
-export type Durability = DurabilityQuery['machineRoom'];
+export type Finding = HealthQuery['machineRoom']['findings'][number];
+export type BackupStatus = NonNullable<HealthQuery['machineRoom']['backups']>;
 export type Run = RunsQuery['statistics']['runs']['edges'][number]['node'];
 
 /** Rates are averages over this many seconds, like those of the server. A single second is mostly empty on a small site. */
@@ -40,7 +41,8 @@ export const eventRates = computed((): Rate[] => {
 export const state = signal<State | null>(null);
 export const runs = signal<readonly Run[]>([]);
 export const pictures = signal<PictureStatus | null>(null);
-export const durability = signal<Durability | null>(null);
+export const findings = signal<readonly Finding[]>([]);
+export const backups = signal<BackupStatus | null>(null);
 export const accessError = signal<string | null>(null);
 /** Whether the last poll failed. */
 export const isDisconnected = signal(false);
@@ -60,7 +62,9 @@ export function start(): void {
     pictures.value = (await execute(pictureStatusQuery)).machineRoom.pictures;
   });
   void poll(5_000, async () => {
-    durability.value = (await execute(durabilityQuery)).machineRoom;
+    const { machineRoom } = await execute(healthQuery);
+    findings.value = machineRoom.findings;
+    backups.value = machineRoom.backups;
   });
   void poll(5_000, async () => {
     const { statistics } = await execute(runsQuery);
@@ -75,7 +79,7 @@ async function poll(intervalMs: number, load: () => Promise<void>): Promise<void
       await load();
       isDisconnected.value = false;
     } catch (error) {
-      if (error instanceof ApiError && error.code === 'FORBIDDEN') accessError.value = error.message;
+      if (error instanceof ApiError && (error.code === 'FORBIDDEN' || error.code === 'UNAUTHENTICATED')) accessError.value = error.message;
       isDisconnected.value = true;
     }
     await new Promise((resolve) => setTimeout(resolve, intervalMs));

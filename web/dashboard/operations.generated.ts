@@ -1,6 +1,8 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../base/operation.ts';
 
+export type FindingLevel = 'DEGRADED' | 'NOTE' | 'PROBLEM' | 'WARNING';
+
 export type SystemStateQuery = {
   readonly machineRoom: {
     readonly nodes: ReadonlyArray<{
@@ -64,9 +66,9 @@ export const pictureStatusQuery = (
   "{machineRoom{pictures{stored{count bytes}store away}}}"
 ) as Operation<PictureStatusQuery, Record<string, never>>;
 
-export type DurabilityQuery = {
+export type HealthQuery = {
   readonly machineRoom: {
-    readonly damage: ReadonlyArray<string> | null;
+    readonly findings: ReadonlyArray<{ readonly level: FindingLevel; readonly text: string }>;
     readonly backups: {
       readonly ageSeconds: number | null;
       readonly continuous: {
@@ -77,9 +79,9 @@ export type DurabilityQuery = {
     } | null;
   };
 };
-export const durabilityQuery = (
-  "{machineRoom{damage backups{ageSeconds continuous{location lagSeconds failure}}}}"
-) as Operation<DurabilityQuery, Record<string, never>>;
+export const healthQuery = (
+  "{machineRoom{findings{level text}backups{ageSeconds continuous{location lagSeconds failure}}}}"
+) as Operation<HealthQuery, Record<string, never>>;
 
 export type RunsQuery = {
   readonly statistics: {

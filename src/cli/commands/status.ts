@@ -11,7 +11,8 @@ import type { ClusterReport } from '../../operations/status/cluster-status.ts';
 import type { CommandContext } from '../command.ts';
 import { NotRunning, requestOperation } from '../../operations/control/client.ts';
 import { duration } from '../terminal/progress.ts';
-import type { LogStatus, NodeStatus, StatusReport } from '../../operations/status/node-status.ts';
+import type { LogStatus, NodeStatus } from '../../node/findings/cluster.ts';
+import type { StatusReport } from '../../operations/status/node-status.ts';
 import type { MediaStatus } from '../../network/monitoring/dashboard/media-status.ts';
 import { findLocalCluster, localClusterSettings } from '../../operations/cluster/local-cluster.ts';
 import { describeErasureStatus } from '../output/erasure.ts';
@@ -128,7 +129,9 @@ function clusterTable(report: ClusterReport): string[] {
   return table(rows, report);
 }
 
-function describeLog({ commits, position, copies }: LogStatus): string {
+function describeLog(log: LogStatus | null): string {
+  if (log === null) return 'UNAVAILABLE';
+  const { commits, position, copies } = log;
   const stream = copies?.stream === undefined ? '' : `, NATS stream ${copies.stream}`;
   const replicas = copies === null ? '' : `${stream}, ${copies.all - copies.silent.length} of ${copies.all} replicas reachable`;
   return `${counted(commits, 'commit')}${position ? `, latest position ${position}` : ''}${replicas}`;
@@ -207,15 +210,10 @@ function table(rows: readonly (readonly [string, string])[], report: Omit<Cluste
   ].slice(1);
 }
 
-function verdict({
-  problems,
-  warnings,
-  dependencyFailures,
-  backups,
-}: Pick<ClusterReport, 'problems' | 'warnings' | 'dependencyFailures' | 'backups'>): string[] {
+/** Notes are printed with the backups. */
+function verdict({ problems, warnings, findings }: Pick<ClusterReport, 'problems' | 'warnings' | 'findings'>): string[] {
   const sentences = [...problems, ...warnings].map((sentence) => `  ${sentence}`);
   if (sentences.length === 0) return ['all is well'];
   if (problems.length > 0) return ['NOT WELL', ...sentences];
-  const isDegraded = dependencyFailures.some(({ severity }) => severity === 'problem') || Boolean(backups?.continuous?.failure);
-  return [isDegraded ? 'DEGRADED' : 'working, with warnings', ...sentences];
+  return [findings.some(({ level }) => level === 'DEGRADED') ? 'DEGRADED' : 'working, with warnings', ...sentences];
 }

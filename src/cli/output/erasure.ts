@@ -1,7 +1,7 @@
 import type { ErasurePreview } from '../../operations/erase/preview.ts';
 import type { ErasureReport } from '../../operations/erase/run.ts';
 import type { ErasureSummary, NamedHold } from '../../operations/erase/summary.ts';
-import type { ErasureStatus } from '../../operations/status/erasure-status.ts';
+import type { ErasureStatus } from '../../node/findings/erasure-status.ts';
 import { counted } from '../../text/counted.ts';
 import { formatPeriod } from '../../text/period.ts';
 import { section } from '../terminal/arguments.ts';

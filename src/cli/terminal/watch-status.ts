@@ -2,7 +2,7 @@ import { NodeEvents } from '../../network/monitoring/dashboard/node-events.ts';
 import type { CommandContext } from '../command.ts';
 import { section } from './arguments.ts';
 import type { Terminal } from './terminal.ts';
-import type { NodeStatus } from '../../operations/status/node-status.ts';
+import type { NodeStatus } from '../../node/findings/cluster.ts';
 
 const refreshMs = 750;
 const eventsShown = 8;

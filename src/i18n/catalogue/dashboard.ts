@@ -9,13 +9,13 @@ export const dashboardTexts = {
     ja: '運用ダッシュボード',
     ar: 'لوحة التشغيل',
   },
-  'dashboard.damage': {
-    en: 'Damaged data',
-    de: 'Beschädigte Daten',
-    es: 'Datos dañados',
-    fr: 'Données endommagées',
-    ja: '破損したデータ',
-    ar: 'بيانات تالفة',
+  'dashboard.findings': {
+    en: 'Needs attention',
+    de: 'Handlungsbedarf',
+    es: 'Requiere atención',
+    fr: 'Points à vérifier',
+    ja: '要確認',
+    ar: 'يحتاج إلى انتباه',
   },
   'dashboard.backups': {
     en: 'Backups',
@@ -219,14 +219,6 @@ export const dashboardTexts = {
     fr: 'Les comptes sont répartis en {all} fragments. Chaque carré est un fragment, à la couleur de son nœud.',
     ja: '各マスはユーザーを{all}分割したシャードで、色は担当ノードを表します。',
     ar: 'كل مربع جزء من {all} جزءًا من المستخدمين، بلون العقدة التي تخدمه.',
-  },
-  'dashboard.media.alert': {
-    en: 'The media store is unavailable. Text posts still work.',
-    de: 'Der Bildspeicher ist nicht erreichbar. Textbeiträge funktionieren weiterhin.',
-    es: 'El almacén de imágenes no responde. El texto sigue funcionando.',
-    fr: 'Le stockage des images est injoignable. Le texte fonctionne.',
-    ja: '画像の保存先に接続できません。テキストは使えます。',
-    ar: 'مخزن الصور غير متاح. ما زالت المنشورات النصية تعمل.',
   },
   'dashboard.media.stored': {
     en: '{number} stored, {size}',

@@ -3,6 +3,7 @@ import { createCommandClient } from '../../actors/command-client.ts';
 import { systemClock as clock } from '../../platform/clock.ts';
 import type { Config } from '../../config/config.ts';
 import type { Readiness } from '../../gateway/http/server.ts';
+import type { Finding } from '../../platform/findings.ts';
 import { createLogger } from '../../platform/logger.ts';
 import { startActivityReports } from '../../meters/activity-reports.ts';
 import { startMeters } from '../../meters/meter-reports.ts';
@@ -42,6 +43,7 @@ export type WorkerService = {
 /** The calls that a gateway worker makes to the main process. */
 export type NodeService = {
   ready(): Promise<Readiness>;
+  readFindings(): Promise<readonly Finding[]>;
   metrics(): Promise<string>;
   /** Sends a heartbeat now. */
   announce(): void;
@@ -80,7 +82,7 @@ export async function runWorker(loadApplication: (config: Config) => Promise<App
 
       const [membership] = await Promise.all([mirrorMembership(ports), node.announce()]);
       const commands = traceCommands(createCommandClient({ ...ports, decider: application.decider, membership }), ports.tracer);
-      const gatewayPorts = { ...ports, membership, commands, siblings, ready: () => node.ready() };
+      const gatewayPorts = { ...ports, membership, commands, siblings, ready: () => node.ready(), readFindings: () => node.readFindings() };
       const { url } = await startGateway(gatewayPorts, config, stack).finally(siblings.open);
       return { url };
     },

@@ -8,12 +8,13 @@ import type { Wiring } from './wiring.ts';
 import type { ShutdownStack } from '../shutdown-stack.ts';
 import { readBackupStatus } from '../../network/instance/damage/backups.ts';
 
-type MonitoringServices = Pick<JobServices, 'dashboard' | 'readBackups' | 'trackers' | 'trackerSources'>;
+type MonitoringServices = Pick<JobServices, 'dashboard' | 'readBackups' | 'readFindings' | 'trackers' | 'trackerSources'>;
 
 export function startMonitoring({ ports, config, stack }: Wiring): MonitoringServices {
   return {
     dashboard: startDashboard(ports, stack),
     readBackups: () => readBackupStatus(ports.database, ports.log, ports.clock),
+    readFindings: ports.readFindings,
     trackers: createTrackerStore(ports.database),
     trackerSources: createSources(config.sources, ports),
   };

@@ -4,7 +4,7 @@ import { nameOfStore, type StoreAddress } from '../../config/addresses/media-sto
 import { logFileName } from '../../events/lmdb/log.ts';
 import { listImageIds, storeAt } from '../../media/storage.ts';
 import { MediaStoreUnavailable } from '../../media/store/media-store.ts';
-import { readMediaStatus } from '../../network/monitoring/dashboard/media-status.ts';
+import { countUploads } from '../../network/monitoring/dashboard/media-status.ts';
 import { deleteOrphanedTrackers } from '../../network/monitoring/trackers/deleted-owners.ts';
 import { applyRetention } from '../../network/retention.ts';
 import { exists } from '../../platform/disk/exists.ts';
@@ -98,7 +98,7 @@ async function save(
   const createdAt = new Date(clock.now()).toISOString();
   const startedAt = clock.monotonicMs();
   step('saving sessions');
-  const images = withoutMedia ? null : (await readMediaStatus(database, undefined, clock)).stored;
+  const images = withoutMedia ? null : await countUploads(database);
   if (images?.count && !source.media) throw new MediaStoreUnavailable('STARLING_MEDIA is not set');
   const sizes = { logBytes: await estimateLogBytes(source), imageBytes: images?.bytes ?? 0 };
   const spareBytes = await requireSpace(file, source.dataDirectory, sizes);

@@ -2,7 +2,7 @@ import { limits } from '../../config/limits.ts';
 import { readSchedule, setSchedule } from '../../network/instance/erasure/schedule.ts';
 import type { Node } from '../../node/node.ts';
 import { defineOperation, integerArg, optional, requireReadSide } from '../runtime/operation.ts';
-import { readErasureStatus } from '../status/erasure-status.ts';
+import { readErasureStatus } from '../../node/findings/erasure-status.ts';
 import { requireEditions } from './preconditions.ts';
 import { previewErasure } from './preview.ts';
 import { erase } from './run.ts';

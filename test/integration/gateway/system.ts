@@ -177,6 +177,7 @@ export async function startSystem(
     cluster,
     dashboard: new Dashboard({ ...ports, cluster }),
     readBackups: async () => ({ soundAt: null, ageSeconds: null, continuous: null }),
+    readFindings: async () => [],
     eventFeed: openEventFeed({ log, clock: systemClock }),
     imports: {} as NetworkServices['imports'],
     listBestReplies: {} as NetworkServices['listBestReplies'],

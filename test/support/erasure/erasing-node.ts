@@ -2,7 +2,7 @@ import { expect } from 'vitest';
 import { requestOperation } from '../../../src/operations/control/client.ts';
 import type { OperationContext } from '../../../src/operations/runtime/context.ts';
 import type { OperationFailed } from '../../../src/operations/runtime/operation-failed.ts';
-import type { ErasureStatus } from '../../../src/operations/status/erasure-status.ts';
+import type { ErasureStatus } from '../../../src/node/findings/erasure-status.ts';
 import { controlSocketOf } from '../../../src/platform/disk/data-directory.ts';
 import { endOrphans, runStarling, startStarling, type Finished, type StarlingOptions, type StarlingProcess } from '../starling-process.ts';
 import { eventually } from '../wait-for.ts';

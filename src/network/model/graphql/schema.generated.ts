@@ -48,6 +48,8 @@ export type FilterAction = 'WARN' | 'BLUR' | 'HIDE';
 
 export type FilterContext = 'HOME' | 'NOTIFICATIONS' | 'PUBLIC' | 'THREAD' | 'ACCOUNT';
 
+export type FindingLevel = 'PROBLEM' | 'DEGRADED' | 'WARNING' | 'NOTE';
+
 export type GroupChangeKind = 'ADD' | 'RENAME' | 'LEAVE';
 
 export type Interaction = 'REPLY' | 'REPOST' | 'LIKE';
@@ -1434,6 +1436,10 @@ export interface ObjectTypes {
     readonly position?: Position | null;
     readonly userErrors: ReadonlyArray<Source<'UserError'>>;
   };
+  Finding: {
+    readonly level: FindingLevel;
+    readonly text: string;
+  };
   Focus: {
     readonly x: number;
     readonly y: number;
@@ -1583,6 +1589,7 @@ export interface ObjectTypes {
     readonly at: number;
     readonly backups?: Source<'BackupStatus'> | null;
     readonly damage?: ReadonlyArray<string> | null;
+    readonly findings: ReadonlyArray<Source<'Finding'>>;
     readonly happenings: ReadonlyArray<Source<'Happening'>>;
     readonly history: Source<'ThroughputHistory'>;
     readonly latestStages: ReadonlyArray<Source<'StageTime'>>;

@@ -1,4 +1,5 @@
 import type { Feature } from '../../model/feature.ts';
+import type { Finding } from '../../../platform/findings.ts';
 import type { Dashboard } from './dashboard.ts';
 import type { BackupStatus } from '../../instance/damage/backups.ts';
 
@@ -11,5 +12,6 @@ declare module '../../model/context.ts' {
   interface NetworkServices {
     readonly dashboard: Dashboard;
     readonly readBackups: () => Promise<BackupStatus>;
+    readonly readFindings: () => Promise<readonly Finding[]>;
   }
 }

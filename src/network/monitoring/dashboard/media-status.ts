@@ -6,23 +6,27 @@ import type { Database } from '../../../projections/postgres/database.ts';
 /** Short, because an operator is waiting for the result. */
 const timeoutMs = 5_000;
 
-export interface MediaStatus {
+export interface MediaStatus extends MediaStoreStatus {
   /** Null if the database is unavailable. */
   readonly stored: { readonly count: number; readonly bytes: number } | null;
+}
+
+export interface MediaStoreStatus {
   /** The folder, or the bucket without its credentials. Null if no store is configured. */
   readonly store: string | null;
   /** The error message if the store is unavailable, or null. */
   readonly away: string | null;
 }
 
-/** Probes the store, so that an outage is visible even when no one is uploading. */
-export async function readMediaStatus(database: Database, address: StoreAddress | undefined, clock: Clock): Promise<MediaStatus> {
+export async function countUploads(database: Database): Promise<MediaStatus['stored']> {
   const text = `select count(*)::float8, coalesce(sum(bytes), 0)::float8 as bytes from starling.uploads where state <> 'going'`;
-  const [[stored = null], error] = await Promise.all([
-    database.query<{ count: number; bytes: number }>({ text }).catch(() => []),
-    address ? probeStore(address, clock) : null,
-  ]);
-  return { stored, store: address ? nameOfStore(address) : null, away: error };
+  const [stored = null] = await database.query<{ count: number; bytes: number }>({ text }).catch(() => []);
+  return stored;
+}
+
+/** Makes an outage visible even when no one is uploading. */
+export async function probeMediaStore(address: StoreAddress | undefined, clock: Clock): Promise<MediaStoreStatus> {
+  return address ? { store: nameOfStore(address), away: await probeStore(address, clock) } : { store: null, away: null };
 }
 
 function probeStore(address: StoreAddress, clock: Clock): Promise<string | null> {

@@ -7,6 +7,7 @@ import {
   getCluster,
   getDamage,
   getDashboard,
+  getFindings,
   getMediaStatus,
   listProjections,
   type ClusterSummary,
@@ -34,6 +35,7 @@ export const resolvers = {
 
   // While the database is down, its fields are null and the rest of the dashboard still works.
   MachineRoom: {
+    findings: (_, __, context) => getFindings(context),
     damage: (_, __, context) => getDamage(context).catch(() => null),
     backups: (_, __, context) => getBackupStatus(context).catch(() => null),
     pictures: (_, __, context) => getMediaStatus(context),

@@ -2,12 +2,13 @@ import type { Member } from '../../../actors/cluster/members.ts';
 import type { Context } from '../../model/context.ts';
 import type { PostTrace } from './post-traces.ts';
 import { shardCount } from '../../../transport/subjects.ts';
-import { readMediaStatus, type MediaStatus } from './media-status.ts';
+import { countUploads, probeMediaStore, type MediaStatus } from './media-status.ts';
 import type { ProjectionStatus } from '../../../projections/runner/statuses.ts';
 import type { Activities, ActivityRate, StageTime } from './activities.ts';
 import type { CountsBySecond } from '../../../gateway/live/throughput-history.ts';
 import type { NodeEvent } from './node-events.ts';
 import type { BackupStatus } from '../../instance/damage/backups.ts';
+import type { Finding } from '../../../platform/findings.ts';
 import { describeDamage } from '../../instance/damage/describe.ts';
 import { readDamage } from '../../instance/damage/record.ts';
 
@@ -54,7 +55,17 @@ export function getDashboard(context: Context): DashboardView {
 /** @throws FORBIDDEN */
 export async function getMediaStatus({ services, viewerId }: Context): Promise<MediaStatus> {
   services.operators.authorize(viewerId);
-  return readMediaStatus(services.database, services.images.storage?.address, services.clock);
+  const [stored, store] = await Promise.all([
+    countUploads(services.database),
+    probeMediaStore(services.images.storage?.address, services.clock),
+  ]);
+  return { stored, ...store };
+}
+
+/** @throws FORBIDDEN */
+export async function getFindings({ services, viewerId }: Context): Promise<readonly Finding[]> {
+  services.operators.authorize(viewerId);
+  return services.readFindings();
 }
 
 /** @throws FORBIDDEN */

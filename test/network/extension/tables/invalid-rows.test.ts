@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { limits } from '../../../../src/config/limits.ts';
 import { findTableProblems } from '../../../../src/network/extension/module/validate-tables.ts';
-import { readExtensionTables } from '../../../../src/operations/status/extension-tables.ts';
+import { readExtensionTables } from '../../../../src/node/findings/extension-tables.ts';
 import { silentLogger } from '../../../../src/platform/logger.ts';
 import { usePostgres } from '../../../integration/projections/setup.ts';
 import { postIdOf } from '../../../integration/projections/writer.ts';

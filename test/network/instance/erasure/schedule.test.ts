@@ -8,7 +8,7 @@ import { readSchedule, scheduleNewLog, setSchedule } from '../../../../src/netwo
 import { nextRunAt, readErasureState } from '../../../../src/network/instance/erasure/state.ts';
 import { recordAttempt, recordCompletion } from '../../../../src/operations/erase/history.ts';
 import { eraseIfDue } from '../../../../src/operations/erase/scheduler.ts';
-import { readErasureStatus } from '../../../../src/operations/status/erasure-status.ts';
+import { readErasureStatus } from '../../../../src/node/findings/erasure-status.ts';
 import { systemClock } from '../../../../src/platform/clock.ts';
 import { systemRandom } from '../../../../src/platform/random.ts';
 import { findMarkers, markerFor } from '../../../support/find-markers.ts';

@@ -21,6 +21,7 @@ beforeAll(async () => {
   });
   system = await startWholeSystem({
     secondGateway: true,
+    operators: '*',
     mail: smtp.settings.mail.replace('//', '//starling:hush@'),
     publicUrl: 'https://social.example',
   });
@@ -64,6 +65,12 @@ describe('email', () => {
     await requestReset();
     await warningAbout(system, '535 5.7.8 Username and Password not accepted');
     await untilAlertIs(system, 'mail', 1);
+    const finding = { level: 'DEGRADED', text: expect.stringContaining('535 5.7.8') };
+    expect((await statusOf(system)).findings).toMatchObject([finding]);
+    await expect
+      .poll(() => gql(system.urls[0], '{ machineRoom { findings { level text } } }'))
+      .toEqual({ machineRoom: { findings: [finding] } });
+    expect(await system.node.metrics.text()).toContain('starling_findings{level="degraded",topic="dependency"} 1');
     for (const url of system.urls) await requestReset(url);
     expect([(await statusOf(system)).healthy, (await system.node.ready()).ready]).toEqual([true, true]);
     expect(await sql('select queue, last_error from starling.delivery_destinations')).toEqual([
@@ -73,6 +80,7 @@ describe('email', () => {
     logins.accepted = true;
     for (let count = 0; count < 3; count++) await smtp.next(address);
     await untilAlertIs(system, 'mail', 0);
+    await expect.poll(() => system.node.metrics.text()).not.toContain('starling_findings{');
     expect(smtp.unreadOf(address)).toEqual([]);
   });
 });

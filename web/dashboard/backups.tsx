@@ -1,23 +1,8 @@
 import { t } from '../base/texts.ts';
 import { formatAge, formatPeriod } from './format.ts';
-import type { Durability } from './metrics.ts';
+import type { BackupStatus } from './metrics.ts';
 
-/** Lists known damage in the words of `starling status`. */
-export function Damage({ damage }: { readonly damage: readonly string[] }) {
-  if (damage.length === 0) return null;
-  return (
-    <section class="card damage" role="alert">
-      <h2>{t('dashboard.damage')}</h2>
-      {damage.map((sentence) => (
-        <p key={sentence} lang="en" dir="ltr">
-          {sentence}
-        </p>
-      ))}
-    </section>
-  );
-}
-
-export function Backups({ ageSeconds, continuous }: NonNullable<Durability['backups']>) {
+export function Backups({ ageSeconds, continuous }: BackupStatus) {
   return (
     <section class="card backups">
       <h2>{t('dashboard.backups')}</h2>
