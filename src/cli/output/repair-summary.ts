@@ -10,6 +10,7 @@ const precautionTexts: Partial<Record<EventType, string>> = {
   AccountSuspended: 'suspended',
   PasswordChanged: 'password removed',
   DeletionCanceled: "a migration's deletion canceled",
+  PostRemovalExtended: 'removed posts can be restored for another 30 days',
   MembersOnlyEnabled: 'members-only access turned on',
   RegistrationModeChanged: 'registration closed',
   OperatorsChanged: 'appointed operators removed',

@@ -84,6 +84,13 @@ export const removedPostEvents = {
     },
     redaction: { ends: reasonKey },
   }),
+  /** A repair of the log may have lost the post's restoration, so the period in which it can be restored starts again. */
+  PostRemovalExtended: defineEvent('PostRemovalExtended', {
+    generation: 9,
+    fields: { postId: removalFields.postId },
+    affects: [],
+    ifUndone: 'harmless',
+  }),
   /** The removed post is now deleted permanently. */
   PostPurged: defineEvent('PostPurged', {
     generation: removalsGeneration,

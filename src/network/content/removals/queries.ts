@@ -8,7 +8,6 @@ import { type PostId, postTime } from '../../model/values/post-id.ts';
 import { type Queryable, plainArray } from '../../../projections/postgres/database.ts';
 import type { RemoteContent } from '../../model/values/remote.ts';
 import type { RemovalAuthority } from './authority.ts';
-import { limits } from '../../../config/limits.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import { isDeleted } from '../../visibility/accounts-sql.ts';
 import { isContestable } from '../../visibility/decisions-sql.ts';
@@ -50,16 +49,14 @@ export interface Removal extends PostOwners {
 export const removedPostTime = ({ id, storedAt, migratedId, remote }: Removal): number =>
   remote?.publishedAt ?? postTime(id, storedAt, migratedId);
 
-const deadline = `(removed_at + ${limits.removalUndoMs})`;
-
 /** The decision, as `entry`, behind the row `removal`. It is the last entry of the author's record before the removal. */
 export const decisionOfRemoval = `(select * from ${live}.mod_record where removal.decision_id is not null
   and user_id = removal.author_id and place < removal.place order by place desc limit 1) entry`;
 
 /** SQL conditions on `removal`. `now` is an SQL expression for milliseconds since the epoch. */
 const isKeptForAppeal = (now: string): string =>
-  `(${deadline} <= ${now} and exists (select from ${decisionOfRemoval} where ${isContestable(now)}))`;
-const isKept = (now: string): string => `(${deadline} > ${now} or ${isKeptForAppeal(now)})`;
+  `(restorable_until <= ${now} and exists (select from ${decisionOfRemoval} where ${isContestable(now)}))`;
+const isKept = (now: string): string => `(restorable_until > ${now} or ${isKeptForAppeal(now)})`;
 const isInDeletedChannel = `${isDeleted('removal.channel_id')} is true`;
 
 export const hasExpired = (removal: Removal, now: number): boolean => removal.restorableUntil <= now && !removal.isKeptForAppeal;
@@ -70,7 +67,7 @@ const columns = (
   coalesce((select reason from ${live}.removal_reasons where post_id = removal.post_id),
     (select coalesce(nullif(words, ''), nullif(rule, '')) from ${decisionOfRemoval})) as reason,
   ${isKeptForAppeal(now)} as "isKeptForAppeal", ${isInDeletedChannel} as "isInDeletedChannel",
-  removed_at::float8 as "removedAt", ${deadline}::float8 as "restorableUntil", created_at::float8 as "storedAt", migrated_id as "migratedId",
+  removed_at::float8 as "removedAt", restorable_until::float8 as "restorableUntil", created_at::float8 as "storedAt", migrated_id as "migratedId",
   remote::json, text, content_warning as "contentWarning", sensitive, media::json, poll::json, data,
   (closed and not in_open_channel and edit_count > 0) is true as "hasPrivateEdits"`;
 
@@ -135,7 +132,7 @@ export function findNextToPurge(
   db: Queryable,
   now: number,
 ): Promise<{ readonly id: PostId; readonly authorId: UserId; readonly due: number }[]> {
-  const text = `select id, hidden.author_id as "authorId", coalesce(${deadline}, 0)::float8 as due from ${allRemovedPosts}
+  const text = `select id, hidden.author_id as "authorId", coalesce(restorable_until, 0)::float8 as due from ${allRemovedPosts}
     where ${isKeptForAppeal('$1::bigint')} is not true order by due limit 1000`;
   return db.query({ text, values: [Math.floor(now)] });
 }

@@ -1,3 +1,4 @@
+import { limits } from '../../../config/limits.ts';
 import type { PostId } from '../../model/values/post-id.ts';
 import { readModelTable } from '../../model/declarations/table.ts';
 import { wasDeleted } from '../../identity/accounts/inactive-accounts.ts';
@@ -18,6 +19,7 @@ const postRemovals = readModelTable({
     decision_id: 'text',
     // Milliseconds since the epoch.
     removed_at: 'bigint not null',
+    restorable_until: 'bigint not null',
   },
   key: ['post_id'],
   indexes: {
@@ -33,8 +35,10 @@ const postRemovals = readModelTable({
       by_id: by,
       decision_id: decisionId,
       removed_at: time,
+      restorable_until: time + limits.removalUndoMs,
     }),
   },
+  changedBy: { PostRemovalExtended: ({ postId }, { time }) => ({ post_id: postId, restorable_until: time + limits.removalUndoMs }) },
   removedBy,
   onAccountDeletion: { deleteBy: ['author_id'] },
 });

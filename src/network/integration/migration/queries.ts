@@ -59,7 +59,7 @@ export interface KnownPost extends Restorable {
   /** Milliseconds since the epoch, as are the times below. */
   readonly editedAt: number | null;
   readonly replyRule: ReplyRule;
-  readonly removal: { readonly authority: RemovalAuthority; readonly at: number } | null;
+  readonly removal: { readonly authority: RemovalAuthority; readonly restorableUntil: number } | null;
   readonly lockedBy: LockAuthority | null;
   /** These two are null unless the last such change was made in Starling. */
   readonly removalChangedAt: number | null;
@@ -121,7 +121,7 @@ function knownPostColumns(prefix: TablePrefix): string {
       array(select (select external_id from ${live}.external_users where user_id = (select id from ${live}.users where handle = mentions.handle))
         from ${live}.${prefix}mentions mentions where post_id = posts.id) as "mentionedIds",
       coalesce((select rule from ${live}.${prefix}answer_rules where thread_id = posts.id order by place desc limit 1), 'everybody') as "replyRule",
-      (select json_build_object('authority', authority, 'at', removed_at) from ${live}.post_removals where post_id = posts.id) as removal,
+      (select json_build_object('authority', authority, 'restorableUntil', restorable_until) from ${live}.post_removals where post_id = posts.id) as removal,
       (select changed_at::float8 from ${live}.removal_changes where post_id = posts.id) as "removalChangedAt",
       ${lockOf('posts.id')} as "lockedBy", ${prefix ? deletedAsOf('posts.id') : 'null::float8'} as "deletedAsOf",
       (select changed_at::float8 from ${live}.thread_locks where thread_id = posts.id order by place desc limit 1) as "lockChangedAt"`;

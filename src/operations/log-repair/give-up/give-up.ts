@@ -11,6 +11,7 @@ import type { DamagedLog } from '../damaged-log.ts';
 import { findGaps } from '../gaps.ts';
 import type { ReadModels } from '../read-models.ts';
 import { readRemains } from '../remains.ts';
+import { extendRemovals } from './extend-removals.ts';
 import { findLostTypes } from './lost-types.ts';
 import { readOwners } from './owners.ts';
 import { createPlaceholders } from './placeholders.ts';
@@ -71,6 +72,9 @@ export async function giveUp(sources: Sources, operation: OperationContext): Pro
     if (addition.stream.startsWith('user-') && gaps.endOf(addition.stream).commit > applied)
       closing.push(...(await closeAccount(addition.stream, applied + 1, log)));
     else current.push(addition);
+  const lacksRestoration = (counts.get('PostRestored') ?? 0) > current.filter(({ event }) => event.type === 'PostRestored').length;
+  const mayHaveRestored = suspects.filter(({ isWitnessed }) => !isWitnessed || lacksRestoration);
+  closing.push(...(await extendRemovals(filled, mayHaveRestored, current, operation)));
 
   const owners = await readOwners([...placeholders.streams.values(), ...[...current, ...closing].map(({ stream }) => stream)], log);
   const isNeeded = createFilter([...owners].filter(([, { isDeleted }]) => isDeleted).map(([stream]) => stream));

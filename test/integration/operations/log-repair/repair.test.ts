@@ -11,6 +11,8 @@ import { eventTypes } from '../../../../src/network/events.ts';
 import { silentLogger } from '../../../../src/platform/logger.ts';
 import { systemRandom } from '../../../../src/platform/random.ts';
 import { formatPosition } from '../../../../src/events/position.ts';
+import { limits } from '../../../../src/config/limits.ts';
+import { findNextToPurge } from '../../../../src/network/content/removals/queries.ts';
 import { findReadModels } from '../../../../src/operations/log-repair/read-models.ts';
 import { recreateEvents, recreations } from '../../../../src/operations/log-repair/give-up/recreate-events.ts';
 import type { Database, Queryable } from '../../../../src/projections/postgres/database.ts';
@@ -250,7 +252,7 @@ test.for([
   ['SessionsEnded', 'SessionsEnded', ['AccountSuspended']],
   ['PostScheduled', 'ScheduledPostCanceled', ['AccountSuspended']],
   ['WordMuted', 'WordMuted', []],
-  ['PostRestored', 'PostRestored', []],
+  ['PostRestored', 'PostRestored', ['PostRemovalExtended', 'PostRemovalExtended']],
   ['DeletionCanceled', 'DeletionCanceled', ['DeletionCanceled']],
 ] as const)('a lost %s is made up for by %s, or by %j if a table is damaged', async ([type, recreated, precautions]) => {
   const log = await logOf(site.history.commits);
@@ -282,6 +284,17 @@ test.for(['with', 'without'])('an account whose restoration is lost stays suspen
   const { loss } = await repair(without(site.history, numberOf('AccountRestored')), [], readModels);
   const appended = [...loss!.recreated, ...loss!.precautions].map(({ event }) => event.type);
   expect(appended).toEqual([...(readModels ? [] : ['PasswordChanged']), 'DeletionCanceled']);
+});
+
+test('a post whose restoration is lost without read models is not purged until 30 days after the repair', async () => {
+  const { postId } = site.history.events('PostRestored')[0]!;
+  const { loss, commits } = await repair(without(site.history, numberOf('PostRestored')), [], undefined);
+  expect(loss!.precautions.map(({ event }) => event)).toContainEqual({ type: 'PostRemovalExtended', postId });
+  const log = await logOf(commits);
+  const { database, reach } = await postgres.project(log);
+  const { position, time } = (await log.tail())!;
+  await reach(position);
+  expect(await findNextToPurge(database, time)).toContainEqual(expect.objectContaining({ id: postId, due: time + limits.removalUndoMs }));
 });
 
 test('the deletion of an account is recreated first, a removal before its deletion, and a narrowing after an edit', () => {

@@ -1,4 +1,3 @@
-import { limits } from '../../../../config/limits.ts';
 import type { Batch } from '../batch.ts';
 import { migratedLock, migratedRemoval } from '../commands/posts.ts';
 import { changedInStarling, named, postDeleted, type Refusal } from '../outcome.ts';
@@ -55,7 +54,7 @@ function planLivePost(
 function checkRestoration({ services }: Batch, row: PostRow, { removal, removalChangedAt, deletedAsOf }: KnownPost): Refusal | undefined {
   if (removal === null) return undefined;
   if (removal.authority === 'STAFF') return kept('Staff have removed it, and only they can restore it.');
-  if (removal.at + limits.removalUndoMs <= services.clock.now()) return postDeleted;
+  if (removal.restorableUntil <= services.clock.now()) return postDeleted;
   if (deletedAsOf !== null && !isLaterThan(row, deletedAsOf)) return notRestored;
   if (removalChangedAt === null || (row.removed === false && isNewer(row, removalChangedAt))) return undefined;
   return kept('It was removed in Starling. To restore it, send "removed": false with a later "updatedAt".');
