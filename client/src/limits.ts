@@ -23,7 +23,11 @@ export const bufferedEventsMax = 1_000;
 
 /** The server's limit for one `postStates` subscription. */
 export const idsPerSubscription = 100;
-/** A socket can have 50 subscriptions, and these posts need up to half of them while they are regrouped. */
+/** A subscription that is refused as too complex is repeated with this share of its ids. Halving would waste subscriptions. */
+export const batchShrinkFactor = 0.75;
+/** A socket can have 50 subscriptions, and the application needs some for itself. */
+export const watchSubscriptionsMax = 40;
+/** These posts fit in those subscriptions even if each has a complexity of 600. */
 export const watchedPostsMax = 1_000;
 /** Watched posts are regrouped when they use more than this many subscriptions beyond the minimum. */
 export const spareSubscriptionsMax = 5;

@@ -21,13 +21,11 @@ export function watchPosts<Data>(
     return new Promise<void>((resolve, reject) => {
       if (subscriber.signal?.aborted) return resolve();
       onAbort([subscriber.signal], () => resolve());
-      replaceIds = batchIds((ids) => {
-        const stopped = new AbortController();
+      replaceIds = batchIds((ids, signal) => {
         // A subscription begins with the current state, so a reset needs no query.
-        const own = { ...subscriber, signal: stopped.signal, onReset: () => undefined };
-        runSubscription(context, start, { query, variables: { ...variables, ids } }, own).catch(reject);
-        return () => stopped.abort();
-      });
+        const own = { ...subscriber, signal, onReset: () => undefined };
+        return runSubscription(context, start, { query, variables: { ...variables, ids } }, own);
+      }, reject);
       replaceIds(variables.ids);
     }).finally(() => {
       replaceIds?.([]);

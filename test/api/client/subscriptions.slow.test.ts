@@ -162,6 +162,34 @@ test('watches a growing list of posts, and learns what happened while it was off
   expect((await watch.next()).done).toBe(true);
 });
 
+/** A post costs about 70 for each of these lists. */
+const costlyStates = (lists: number) => {
+  const pins = Array.from({ length: lists }, (_, index) => `pins${index}: pinnedPosts(first: 5) { id text createdAt likeCount }`);
+  return `subscription ($ids: [ID!]!) { postStates(ids: $ids) { id post { author { ${pins.join(' ')} } } } }`;
+};
+const numberedIds = (length: number) => Array.from({ length }, (_, index) => String(index));
+
+test.for([20, 1_000])('watches 1,000 posts that are too complex for full subscriptions, added %i at a time', async (step) => {
+  const { client } = await setUp();
+  const interruptions: boolean[] = [];
+  const onConnectionChange = (isConnected: boolean) => void (isConnected || interruptions.push(true));
+  const watch = client.watchPosts(costlyStates(8), { ids: [] }, { onConnectionChange });
+  const received = new Set<string>();
+  for (let count = step; count <= 1_000; count += step) {
+    watch.setIds(numberedIds(count));
+    while (received.size < count) for (const { id } of (await watch.next()).value.postStates) received.add(id);
+  }
+  expect(interruptions).toEqual([]);
+});
+
+test('watching posts fails if they cannot fit in a socket, or if even one is too complex', async () => {
+  const { client } = await setUp();
+  await expect(client.watchPosts(costlyStates(20), { ids: numberedIds(1_000) }).next()).rejects.toThrow('too complex for 1000 posts');
+  const nested = 'followers(first: 100) { edges { node { followers(first: 100) { edges { node { id } } } } } }';
+  const document = `subscription ($ids: [ID!]!) { postStates(ids: $ids) { post { author { ${nested} } } } }`;
+  await expect(client.watchPosts(document, { ids: numberedIds(3) }).next()).rejects.toThrow('The query complexity is');
+});
+
 test('watching posts fails with the error of its document', async () => {
   const { client } = await setUp();
   const watch = client.watchPosts('subscription ($ids: [ID!]!) { postStates(ids: $ids) { nonsense } }', { ids: ['1'] });
