@@ -1,23 +1,19 @@
 import {
-  GraphQLInt,
   Kind,
   getNamedType,
-  getNullableType,
   isInterfaceType,
-  isListType,
   isObjectType,
   typeFromAST,
   type DocumentNode,
   type FieldNode,
   type FragmentDefinitionNode,
-  type GraphQLField,
   type GraphQLNamedType,
-  type GraphQLOutputType,
   type GraphQLSchema,
   type OperationDefinitionNode,
   type SelectionSetNode,
 } from 'graphql';
 import { limits } from '../../config/limits.ts';
+import { listSizeOf } from './list-size.ts';
 
 export type Variables = Readonly<Record<string, unknown>> | null | undefined;
 
@@ -139,14 +135,14 @@ class Measurer {
     // Introspection lists have no page size, so every introspection query is charged as a full one.
     if (node.name.value === '__schema' || node.name.value === '__type')
       return (variables, memo) => limits.introspectionComplexity + inner(variables, memo);
-    const isConnection = field?.args.some((argument) => argument.name === 'first' && argument.type === GraphQLInt);
-    const assumed = field && assumedSizeOf(field);
-    if (!isConnection && assumed === undefined) return (variables, memo) => 1 + inner(variables, memo);
-    const isLookup = field !== undefined && isBatchLookup(field);
-    const requestedSize = (variables: Variables) => (isLookup ? countIds(node, variables) : intArgument(node, 'first', variables));
-    const size = (variables: Variables) =>
-      assumed === undefined ? pageSize(node, variables) : Math.max(requestedSize(variables) ?? assumed, 1);
-    return (variables, memo) => limits.connectionComplexity + size(variables) * inner(variables, memo);
+    const size = field && listSizeOf(field);
+    if (!size) return (variables, memo) => 1 + inner(variables, memo);
+    return (variables, memo) => {
+      const itemCost = inner(variables, memo);
+      // An item that costs less than a page contains none, so an unusually long list cannot be multiplied any further.
+      if (size.typical !== undefined && itemCost < limits.connectionComplexity) return 1 + size.typical * itemCost;
+      return limits.connectionComplexity + size.requested(node, variables) * itemCost;
+    };
   }
 
   #fragmentCost(name: string): Cost {
@@ -166,43 +162,4 @@ class Measurer {
     if (fragment) inner = this.#selectionsCost(fragment.selectionSet, this.#schema.getType(fragment.typeCondition.name.value));
     return cost;
   }
-}
-
-function isListOfNodes(type: GraphQLOutputType): boolean {
-  const named = getNamedType(type);
-  return isListType(getNullableType(type)) && isObjectType(named) && named.getInterfaces().some(({ name }) => name === 'Node');
-}
-
-/** The size to charge for an unpaginated list. Without a charge, nesting such lists would multiply the work without limit. */
-export function assumedSizeOf(field: GraphQLField<unknown, unknown>): number | undefined {
-  const declared = field.astNode?.directives?.find(({ name }) => name.value === 'listSize')?.arguments?.[0]?.value;
-  if (declared?.kind === Kind.INT) return Number(declared.value);
-  return isListOfNodes(field.type) ? limits.pageSizeMax : undefined;
-}
-
-const idArguments = new Set(['ids', 'externalIds']);
-
-/** Whether the field returns one item, or null, for each of its ids. */
-function isBatchLookup({ args, type }: GraphQLField<unknown, unknown>): boolean {
-  return isListType(getNullableType(type)) && args.some(({ name }) => idArguments.has(name));
-}
-
-function countIds(node: FieldNode, variables: Variables): number | undefined {
-  const value = node.arguments?.find((argument) => idArguments.has(argument.name.value))?.value;
-  if (value?.kind === Kind.LIST) return value.values.length;
-  const variable = value?.kind === Kind.VARIABLE ? variables?.[value.name.value] : undefined;
-  return Array.isArray(variable) ? variable.length : undefined;
-}
-
-/** The page size to charge, from 1 to the maximum. The resolver rejects larger sizes. */
-function pageSize(node: FieldNode, variables: Variables): number {
-  const size = intArgument(node, 'first', variables) ?? intArgument(node, 'last', variables) ?? limits.pageSizeDefault;
-  return Math.min(Math.max(size, 1), limits.pageSizeMax);
-}
-
-function intArgument(node: FieldNode, name: string, variables: Variables): number | undefined {
-  const value = node.arguments?.find((argument) => argument.name.value === name)?.value;
-  if (value?.kind === Kind.INT) return Number(value.value);
-  const variable = value?.kind === Kind.VARIABLE ? variables?.[value.name.value] : undefined;
-  return typeof variable === 'number' ? variable : undefined;
 }
