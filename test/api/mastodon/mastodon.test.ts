@@ -262,6 +262,15 @@ describe('writing', () => {
     expect(await ada.get('notifications/unread_count')).toEqual({ count: 1 });
   });
 
+  it('serves the same notification policy in version 1, which the official Android app uses', async () => {
+    const others = { filter_not_followers: false, filter_new_accounts: false, filter_private_mentions: false };
+    expect(await ada.put('notifications/policy', { filter_not_following: true, ...others })).toMatchObject({ filter_not_following: true });
+    expect(await ada.get('/api/v2/notifications/policy')).toMatchObject({ for_not_following: 'filter' });
+    await ada.patch('notifications/policy', { filter_not_following: false });
+    expect(await ada.get('notifications/policy')).toMatchObject({ filter_not_following: false, ...others });
+    expect(await ada.refusal('PUT', 'notifications/policy', { filter_new_accounts: true })).toContain('policies other than');
+  });
+
   it('serves notification groups and requests', async () => {
     await ada.post('/api/v2/notifications/clear');
     await ada.patch('/api/v2/notifications/policy', { for_not_following: 'filter' });

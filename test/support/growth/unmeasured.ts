@@ -31,7 +31,7 @@ export const unmeasured: ReadonlyMap<string, string> = new Map([
   ...because(
     'limits.notificationsScannedMax',
     ...['policy', ':key', ':key/accounts'].map((path) => `/api/v2/notifications/${path}`),
-    ...v1('notifications/requests', 'notifications/requests/:id'),
+    ...v1('notifications/policy', 'notifications/requests', 'notifications/requests/:id'),
   ),
   ...because('limits.listsMax', ...v1('lists', 'lists/:id', 'accounts/:id/lists')),
   ...because(

@@ -266,6 +266,11 @@ export const notificationPolicy = {
   summary: all(integer, 'pending_requests_count pending_notifications_count'),
 };
 
+export const notificationPolicyV1 = {
+  ...all(boolean, 'filter_not_following filter_not_followers filter_new_accounts filter_private_mentions'),
+  summary: notificationPolicy.summary,
+};
+
 export const notificationRequest = {
   ...all(string, 'id notifications_count'),
   ...all(time, 'created_at updated_at'),

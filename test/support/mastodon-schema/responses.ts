@@ -72,6 +72,7 @@ const table: readonly (readonly [Type, ...routes: string[]])[] = [
   [entities.groupedNotifications, 'GET v2/notifications{,/:key}'],
   [{ count: integer }, 'GET {v1,v2}/notifications/unread_count'],
   [entities.notificationPolicy, '{GET,PUT,PATCH} v2/notifications/policy'],
+  [entities.notificationPolicyV1, '{GET,PUT,PATCH} v1/notifications/policy'],
   [entities.notificationRequest, 'GET v1/notifications/requests/:id'],
   [[entities.notificationRequest], 'GET v1/notifications/requests'],
   [{ merged: boolean }, 'GET v1/notifications/requests/merged'],

@@ -13,17 +13,38 @@ import { route, type Call } from '../route.ts';
 import { orNotFound, unsupported } from '../transport/errors.ts';
 import { parseIds } from './accounts.ts';
 
-const fixedPolicy = {
-  for_not_followers: 'accept',
-  for_new_accounts: 'accept',
-  for_private_mentions: 'accept',
-  for_limited_accounts: 'accept',
-};
+/** How a version of the API writes the policy. Only the first of its categories can be filtered. */
+interface PolicyFormat {
+  readonly path: string;
+  readonly categories: readonly [strangers: string, ...fixed: string[]];
+  readonly accept: string | boolean;
+  readonly filter: string | boolean;
+  read(params: Call['params'], category: string): string | boolean | undefined;
+}
+
+const policyFormats: readonly PolicyFormat[] = [
+  {
+    path: '/api/v1/notifications/policy',
+    categories: ['filter_not_following', 'filter_not_followers', 'filter_new_accounts', 'filter_private_mentions'],
+    accept: false,
+    filter: true,
+    read: (params, category) => params.flag(category),
+  },
+  {
+    path: '/api/v2/notifications/policy',
+    categories: ['for_not_following', 'for_not_followers', 'for_new_accounts', 'for_private_mentions', 'for_limited_accounts'],
+    accept: 'accept',
+    filter: 'filter',
+    read: (params, category) => params.text(category),
+  },
+];
 
 export const notificationPolicyRoutes = [
-  route('GET /api/v2/notifications/policy', 'read:notifications', ({ context }) => loadPolicy(context)),
-  route('PATCH /api/v2/notifications/policy', 'write:notifications', changePolicy),
-  route('PUT /api/v2/notifications/policy', 'write:notifications', changePolicy),
+  ...policyFormats.flatMap((format) => [
+    route(`GET ${format.path}`, 'read:notifications', ({ context }) => loadPolicy(context, format)),
+    route(`PATCH ${format.path}`, 'write:notifications', (call) => changePolicy(call, format)),
+    route(`PUT ${format.path}`, 'write:notifications', (call) => changePolicy(call, format)),
+  ]),
   route('GET notifications/requests', 'read:notifications', async (call) =>
     respondWithPage<NotificationRequest>(call, {
       read: fromRows(await listRequests(call.context)),
@@ -48,23 +69,23 @@ export const notificationPolicyRoutes = [
   ]),
 ];
 
-async function loadPolicy(context: Context) {
+async function loadPolicy(context: Context, { categories, accept, filter }: PolicyFormat) {
   const [{ strangersApart }, requests] = await Promise.all([getPrivacySettings(context), listRequests(context)]);
   const summary = {
     pending_requests_count: Math.min(requests.length, 100),
     pending_notifications_count: requests.reduce((sum, { count }) => sum + count, 0),
   };
-  return { for_not_following: strangersApart ? 'filter' : 'accept', ...fixedPolicy, summary };
+  const policy = categories.map((category, index) => [category, index === 0 && strangersApart ? filter : accept] as const);
+  return { ...Object.fromEntries(policy), summary };
 }
 
-async function changePolicy({ params, context }: Call) {
-  const policy = params.text('for_not_following');
-  const changesFixedPolicy = Object.entries(fixedPolicy).some(([name, value]) => (params.text(name) ?? value) !== value);
-  if (changesFixedPolicy || !['accept', 'filter', undefined].includes(policy))
+async function changePolicy({ params, context }: Call, format: PolicyFormat) {
+  const { accept, filter } = format;
+  const [strangers, ...fixed] = format.categories.map((category) => format.read(params, category));
+  if (fixed.some((value) => (value ?? accept) !== accept) || ![accept, filter, undefined].includes(strangers))
     throw unsupported('notification policies other than filtering people you do not follow');
-  const choices = { strangersApart: policy === 'filter' };
-  if (policy) await completeWrite(context, changePrivacySettings(context, choices));
-  return loadPolicy(context);
+  if (strangers !== undefined) await completeWrite(context, changePrivacySettings(context, { strangersApart: strangers === filter }));
+  return loadPolicy(context, format);
 }
 
 async function acceptRequest(context: Context, { actor }: NotificationRequest): Promise<void> {
