@@ -9,6 +9,8 @@ export interface Device {
   readonly subscription: { readonly endpoint: string; readonly p256dh: string; readonly auth: string };
   /** The decrypted notifications. */
   readonly received: PushMessage[];
+  /** The `Topic` header of each. */
+  readonly topics: unknown[];
   /** The HTTP status that the service returns for this device, or `silence` for no response. */
   status: number | 'silence';
   requests: number;
@@ -45,6 +47,7 @@ export async function startPushService() {
         device.encoding = request.headers['content-encoding'];
         const open = device.encoding === 'aesgcm' ? decryptDraft : decrypt;
         device.received.push(JSON.parse(open(body, secret, device.subscription.auth, request.headers)) as PushMessage);
+        device.topics.push(request.headers['topic']);
         device.subject = claims!.sub;
       }
       response.writeHead(status, { location: device.subscription.endpoint, ...device.response?.headers }).end(device.response?.body);
@@ -62,7 +65,7 @@ export async function startPushService() {
         p256dh: secret.generateKeys('base64url'),
         auth: randomBytes(16).toString('base64url'),
       };
-      const device = { subscription, received: [], status: 201, requests: 0, tokens: new Set(), connections: new Set() };
+      const device = { subscription, received: [], topics: [], status: 201, requests: 0, tokens: new Set(), connections: new Set() };
       devices.push({ device, secret, serverKey });
       return device;
     },

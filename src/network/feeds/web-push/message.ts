@@ -13,6 +13,7 @@ import { countNotifications, findNotifications } from '../notifications/queries.
 import { isUnread, type NotificationRow } from '../notifications/notification.ts';
 import type { ReadMarkers } from '../notifications/read-markers.ts';
 import { describeChannelNotification } from '../notifications/of-channels/message.ts';
+import type { Payload } from './send.ts';
 import type { Subscription } from './subscriptions.ts';
 import { displayTextOf } from '../../content/posts/presentation.ts';
 import type { NumericIds } from '../../../events/numeric-ids.ts';
@@ -124,8 +125,8 @@ export function notificationBody(post: PostRow, filterTitle: string | undefined,
 }
 
 /** The payload that `web/public/service-worker.js` reads. */
-export function buildBrowserPayload(message: PushMessage, lang: Language): string {
-  return JSON.stringify({ ...message, ...truncateMessage(message), lang, dir: directionOf(lang) });
+export function buildBrowserPayload(message: PushMessage, lang: Language): Payload {
+  return { text: JSON.stringify({ ...message, ...truncateMessage(message), lang, dir: directionOf(lang) }), tag: message.tag };
 }
 
 export function truncateMessage({ title, body }: Pick<PushMessage, 'title' | 'body'>) {

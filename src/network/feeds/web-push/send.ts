@@ -1,3 +1,4 @@
+import { createHmac } from 'node:crypto';
 import { LRUCache } from 'lru-cache';
 import { generateRequestDetails, getVapidHeaders, type ContentEncoding } from 'web-push';
 import type { Clock } from '../../../platform/clock.ts';
@@ -20,6 +21,12 @@ export interface Delivery {
   readonly retryAfterMs?: number;
 }
 
+export interface Payload {
+  readonly text: string;
+  /** It replaces an earlier payload with the same tag. */
+  readonly tag?: string;
+}
+
 export interface SendOptions {
   readonly keys: PushKeys;
   /** The site's contact details, as free text. */
@@ -29,7 +36,7 @@ export interface SendOptions {
 
 export interface PushSender {
   /** Encrypts a payload for one device, and hands it to its push service (RFC 8030). */
-  send(subscription: Subscription, payload: string, options: SendOptions): Promise<Delivery>;
+  send(subscription: Subscription, payload: Payload, options: SendOptions): Promise<Delivery>;
   close(): void;
 }
 
@@ -58,13 +65,14 @@ export function createPushSender(clock: Clock, destinations: Destinations): Push
   }
 
   return {
-    async send({ endpoint, p256dh, auth, site, app }, payload, { keys, contact, signal }) {
+    async send({ endpoint, p256dh, auth, site, app }, { text, tag }, { keys, contact, signal }) {
       const url = parseEndpoint(endpoint, destinations.privateOrigins);
       if (url === undefined) return { outcome: 'gone', reason: 'the service is no longer allowed' };
       const contentEncoding = app?.standard === false ? 'aesgcm' : 'aes128gcm';
-      const { headers, body } = generateRequestDetails({ endpoint, keys: { p256dh, auth } }, payload, {
+      const { headers, body } = generateRequestDetails({ endpoint, keys: { p256dh, auth } }, text, {
         TTL: pushTtlSeconds,
         contentEncoding,
+        ...(tag && { topic: topicOf(tag, auth) }),
       });
       headers['Authorization'] = authorizationFor(url.origin, subjectOf(contact, site), keys, contentEncoding);
       if (contentEncoding === 'aesgcm') headers['Crypto-Key'] += `;p256ecdsa=${keys.publicKey}`;
@@ -89,6 +97,12 @@ export function createPushSender(clock: Clock, destinations: Destinations): Push
     close: () => client.close(),
   };
 }
+
+/**
+ * A push service keeps only the newest message of each topic for a device that is offline (RFC 8030, section 5.4). It can read the topic, so
+ * the tag is hashed with a secret of the device. The 24 bytes are the longest topic allowed, and Apple requires that it can be decoded.
+ */
+const topicOf = (tag: string, auth: string): string => createHmac('sha256', auth).update(tag).digest().toString('base64url', 0, 24);
 
 function outcomeOf(status: number): Delivery['outcome'] {
   if (status >= 200 && status < 300) return 'sent';

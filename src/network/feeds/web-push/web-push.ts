@@ -17,7 +17,7 @@ import { cleanUp, enqueue, pushQueue, pushTimeoutMs, hasSubscriptions, type Queu
 import { deferToReminder } from './reminders/collect.ts';
 import { buildReminder } from './reminders/message.ts';
 import type { HighlightPorts } from '../channel-activity/highlights.ts';
-import type { PushSender } from './send.ts';
+import type { Payload, PushSender } from './send.ts';
 import { readKeys } from './keys.ts';
 import type { PushNotifier } from '../../model/ports/push-notifier.ts';
 import type { OutboundGate } from '../../instance/outbound/gate.ts';
@@ -81,7 +81,7 @@ export function startWebPush(ports: Ports, destinations: Destinations): WebPush 
   }
 
   /** Returns undefined if the recipient should no longer be notified. */
-  async function render(push: QueuedPush, position: Position | undefined): Promise<string | undefined> {
+  async function render(push: QueuedPush, position: Position | undefined): Promise<Payload | undefined> {
     const { subscription, userId: recipient, tokenHash, series } = push;
     const { language } = subscription;
     if (position === undefined) return push.messages?.[language] && buildBrowserPayload(push.messages[language], language);

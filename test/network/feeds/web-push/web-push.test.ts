@@ -68,6 +68,19 @@ describe.concurrent('Web Push', () => {
     expect(bobDevice.received[0]).toMatchObject({ title: 'أشار إليك p_cy', dir: 'rtl', path: new URL(mention.url).pathname.slice(1) });
   });
 
+  test('gives notifications that replace each other one topic, which differs between devices', async () => {
+    const [ada, bob, cy] = [await signUp('p_topic1'), await signUp('p_topic2'), await signUp('p_topic3')];
+    const [adaDevice, bobDevice] = [await subscribe(ada), await subscribe(bob)];
+    const { id } = await post(cy, '@p_topic1 @p_topic2 one');
+    await post(cy, '@p_topic1 two', { inReplyTo: id });
+    await post(cy, '@p_topic1 elsewhere');
+    await Promise.all([receivedBy(adaDevice), receivedBy(bobDevice)]);
+    const topicOf = ({ received, topics }: Device, word: string) => topics[received.findIndex(({ body }) => body.endsWith(word))];
+    const topic = topicOf(adaDevice, 'one');
+    expect([topic, topicOf(adaDevice, 'two')]).toEqual([expect.stringMatching(/^[\w-]{32}$/), topic]);
+    expect([topicOf(adaDevice, 'elsewhere'), topicOf(bobDevice, 'one')]).not.toContain(topic);
+  });
+
   test('sends the new posts of an author for whom the user turned on notifications, once each', async () => {
     const [fan, star] = [await signUp('p_bell'), await signUp('p_rings')];
     const device = await subscribe(fan, { answers: false });
@@ -174,10 +187,10 @@ describe.concurrent('Web Push', () => {
     const options = { keys, contact: 'Write to ama@school.example.', signal: AbortSignal.timeout(20_000) };
     const internet = { ...noInternet, resolve: async () => ['127.0.0.1'] };
     const sender = createPushSender(systemClock, { internet, privateOrigins: [service.url] });
-    await sender.send(subscription, '{}', options);
+    await sender.send(subscription, { text: '{}' }, options);
     expect(device.subject).toBe('mailto:ama@school.example');
     const endpoint = `https://push.localhost:${new URL(service.url).port}/`;
-    expect(await sender.send({ ...subscription, endpoint }, '{}', options)).toEqual({
+    expect(await sender.send({ ...subscription, endpoint }, { text: '{}' }, options)).toEqual({
       outcome: 'gone',
       reason: 'the host has no public IP address',
     });

@@ -10,6 +10,7 @@ import { findMessage } from '../../../messaging/direct-messages/queries/messages
 import { isCommonKind } from '../../notifications/notification.ts';
 import { findNotifications } from '../../notifications/queries.ts';
 import { notificationBody, truncateMessage } from '../message.ts';
+import type { Payload } from '../send.ts';
 import type { AppAlerts, Subscription } from '../subscriptions.ts';
 import { mastodonTypeByKind } from './notification-types.ts';
 import type { NumericIds } from '../../../../events/numeric-ids.ts';
@@ -48,7 +49,7 @@ export async function buildAppPayload(
   { app, language, site }: Subscription,
   t: Translate,
   accessToken: string | undefined,
-): Promise<string | undefined> {
+): Promise<Payload | undefined> {
   const alert = (await notificationAlert(ports, key, t)) ?? (await directMessageAlert(ports, key, t));
   if (!alert || !app?.types.includes(alert.type) || !(await matchesPolicy(ports, app, key.recipient, alert.from))) return undefined;
   const rest = {
@@ -60,7 +61,7 @@ export async function buildAppPayload(
     ...truncateMessage(alert),
   };
   // iOS apps require a JSON number, and the id has too many digits for a JavaScript number.
-  return `{"notification_id":${ports.numericIds.format(key.position)},${JSON.stringify(rest).slice(1)}`;
+  return { text: `{"notification_id":${ports.numericIds.format(key.position)},${JSON.stringify(rest).slice(1)}` };
 }
 
 async function notificationAlert({ database }: Ports, key: NotificationKey, t: Translate) {
