@@ -27,6 +27,8 @@ export interface FeedNotification {
     | 'CHANNEL_REQUEST_APPROVED'
     | 'CHANNEL_REQUEST_DECLINED'
     | 'CHANNEL_POST_REMOVED'
+    | 'CHANNEL_MANAGER_APPOINTED'
+    | 'POST_REMOVED'
     | 'POST_RESTORED'
     | 'OWNERSHIP_TRANSFERRED'
     | 'JOINED_BY_LINK'
@@ -50,4 +52,6 @@ export interface FeedNotification {
   readonly record: { readonly collection: string; readonly key: string; readonly data: Data | null } | null;
   /** Present for the kinds that begin with `CHANNEL_`, `OWNERSHIP_TRANSFERRED` and `JOINED_BY_LINK`. `reason` says why a post was removed. */
   readonly channel?: { readonly id: string; readonly externalId: string | null; readonly name: string; readonly reason: string | null };
+  /** Present for the kinds `POST_REMOVED` and `CHANNEL_POST_REMOVED`. */
+  readonly removal?: { readonly postId: string; readonly reason: string | null };
 }

@@ -109,7 +109,7 @@ export interface EventsOptions<Type> extends FeedOptions {
 export interface NotificationsOptions extends FeedOptions {
   /** False leaves out the kinds that begin with `CHANNEL_`. */
   readonly includeChannels?: boolean | undefined;
-  /** False leaves out the kinds `POST_RESTORED`, `OWNERSHIP_TRANSFERRED` and `JOINED_BY_LINK`. */
+  /** False leaves out the kinds `POST_REMOVED`, `POST_RESTORED`, `OWNERSHIP_TRANSFERRED` and `JOINED_BY_LINK`. */
   readonly includeModeration?: boolean | undefined;
   /** Also reads the kind `THREAD`, which takes the place of `REPLY` and `CONVERSATION` in channels. */
   readonly groupThreads?: boolean | undefined;

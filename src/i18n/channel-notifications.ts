@@ -8,6 +8,7 @@ const messages = {
   CHANNEL_REQUEST_APPROVED: 'channelNotices.requestApproved',
   CHANNEL_REQUEST_DECLINED: 'channelNotices.requestDeclined',
   CHANNEL_POST_REMOVED: 'channelNotices.postRemoved',
+  CHANNEL_MANAGER_APPOINTED: 'channelNotices.manager',
   OWNERSHIP_TRANSFERRED: 'channelNotices.ownership',
   JOINED_BY_LINK: 'channelNotices.joinedByLink',
 } as const;

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import type { PostId } from '../../src/network/model/values/post-id.ts';
 import { describe, expect, test } from 'vitest';
 import type { Command } from '../../src/actors/decider.ts';
 import { requiredFormat } from '../../src/actors/messages.ts';
@@ -19,6 +20,15 @@ const newFields: Readonly<Record<string, Command>> = {
     since: 0,
     ineligible: [],
     keepsAdmissions: true,
+  },
+  'RemovePost.notifies': { type: 'RemovePost', postId: 'p' as PostId, authority: 'SERVER', byOperator: true, notifies: true },
+  'SetChannelRole.notifiesOfPromotion': {
+    type: 'SetChannelRole',
+    by: null,
+    userId: ann,
+    role: 'MANAGER',
+    absent: [],
+    notifiesOfPromotion: true,
   },
 };
 

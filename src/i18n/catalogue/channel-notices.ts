@@ -121,6 +121,14 @@ export const channelNoticesTexts = {
     ja: 'チャンネルの招待や参加申請、その返答があったとき',
     ar: 'عند دعوات القنوات وطلباتها والرد عليها',
   },
+  'channelNotices.manager': {
+    en: 'You are now a manager of {channel}',
+    de: 'Du leitest jetzt den Kanal {channel}',
+    es: 'Ahora eres gestor de {channel}',
+    fr: 'Tu es maintenant gestionnaire du canal {channel}',
+    ja: 'あなたが{channel}のマネージャーになりました',
+    ar: 'أصبحت من مديري {channel}',
+  },
   'channelNotices.ownership': {
     en: 'You are now the owner of {channel}',
     de: 'Der Kanal {channel} gehört jetzt dir',

@@ -1,6 +1,14 @@
 import type { Texts } from '../text.ts';
 
 export const removalsTexts = {
+  'removals.removedNotice': {
+    en: 'Your post was removed',
+    de: 'Dein Beitrag wurde entfernt',
+    es: 'Se quitó tu publicación',
+    fr: 'Ta publication a été retirée',
+    ja: 'あなたの投稿が取り下げられました',
+    ar: 'أُزيل منشورك',
+  },
   'removals.restoredNotice': {
     en: 'Your post was restored',
     de: 'Dein Beitrag wurde wiederhergestellt',

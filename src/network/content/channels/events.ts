@@ -15,6 +15,9 @@ export const channelCreatorNames = ['EVERYONE', 'STAFF', 'NOBODY'] as const;
 /** From this generation on, a channel records admissions, the senders of invitations, and the answers that notify someone. */
 const answersGeneration = 7;
 
+/** From this generation on, a member is notified of becoming a manager. */
+export const promotionNoticeGeneration = 9;
+
 export const memberRoleField = field.oneOf(['MEMBER', 'MANAGER'] as const);
 
 const rules = { access: field.oneOf(channelAccesses), posting: field.oneOf(channelPostings) };
@@ -68,10 +71,16 @@ export const channelEvents = {
   }),
   /** Follows the events with which a manager approved or declined the user's request. */
   ChannelRequestAnswered: defineEvent('ChannelRequestAnswered', answer),
-  ChannelManagerAdded: defineEvent('ChannelManagerAdded', {
-    ...managerChange,
-    ifLost: { recreate: [addedRows('channel_managers', 'channel_id as owner, user_id as "userId"')] },
-  }),
+  ChannelManagerAdded: withAddedField(
+    managerChange.generation,
+    defineEvent('ChannelManagerAdded', {
+      ...managerChange,
+      version: 2,
+      generation: promotionNoticeGeneration,
+      fields: { ...managerChange.fields, notifies: field.flag },
+      ifLost: { recreate: [addedRows('channel_managers', 'channel_id as owner, user_id as "userId"')] },
+    }),
+  ),
   ChannelManagerRemoved: defineEvent('ChannelManagerRemoved', {
     ...managerChange,
     ifLost: { recreate: [removedRows('channel_managers', 'channel_id as owner, user_id as "userId"')] },

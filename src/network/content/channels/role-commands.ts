@@ -61,8 +61,8 @@ const demote = ({ managers }: ChannelState, userId: UserId): UserEvent[] =>
 const unban = ({ blocked }: State, userId: UserId): UserEvent[] =>
   blocked?.has(userId) ? [{ type: 'UserUnblocked', blockedId: userId }] : [];
 
-const promote = ({ managers }: ChannelState, userId: UserId): UserEvent[] =>
-  managers?.has(userId) ? [] : [{ type: 'ChannelManagerAdded', userId }];
+const promote = ({ managers }: ChannelState, userId: UserId, notifies?: true): UserEvent[] =>
+  managers?.has(userId) ? [] : [{ type: 'ChannelManagerAdded', userId, ...(notifies && { notifies }) }];
 
 /** An invited manager's place is reserved, so that their admission cannot fail at its last step. */
 const hasRoomForManager = ({ managers, invitedManagers }: ChannelState, userId: UserId): boolean =>
@@ -76,6 +76,7 @@ export const setChannelRole = defineCommand('SetChannelRole', {
     ],
   },
   format: 8,
+  requiredFormat: ({ notifiesOfPromotion }) => notifiesOfPromotion && 11,
   fields: {
     by: byField,
     userId: field.userId,
@@ -92,6 +93,7 @@ export const setChannelRole = defineCommand('SetChannelRole', {
     renews: renewsField,
     formerRole: formerRoleField,
     ineligible: ineligibleField.optional(),
+    notifiesOfPromotion: field.flag,
   },
   fingerprint: ['userId', 'role'],
   decide(command, state: State & ActorState) {
@@ -125,7 +127,7 @@ export const setChannelRole = defineCommand('SetChannelRole', {
         // The ban overtook this command. It would otherwise give a manager's rights to someone who is not shown as one.
         if (state.blocked?.has(userId)) return reject('user-not-in-channel');
         return hasRoomForManager(state, userId)
-          ? record(...accepted, ...promote(state, userId), ...answered)
+          ? record(...accepted, ...promote(state, userId, command.notifiesOfPromotion), ...answered)
           : reject('too-many-channel-managers');
     }
   },

@@ -43,10 +43,12 @@ export function decideRemoval(removal: Omit<PostRemoved, 'type'>, state: Removal
 const removePost = defineCommand('RemovePost', {
   rateLimit: 'unlimited',
   format: 10,
+  requiredFormat: ({ notifies }) => notifies && 11,
   fields: {
     ...removalFields,
     reason: field.nonEmptyText.where((reason) => reason.length <= limits.moderationWordsBytesMax).optional(),
     byOperator: operatorOnly,
+    notifies: field.flag,
   },
   fingerprint: ['postId'],
   conflictKey: ({ postId }) => postId,

@@ -1,3 +1,4 @@
+import { withAddedField } from '../../../events/added-field.ts';
 import { field, type ValuesOf } from '../../../events/fields.ts';
 import { postKey, votesKey } from '../posts/redaction.ts';
 import { type EventOf, defineEvent } from '../../../events/event-types.ts';
@@ -17,6 +18,9 @@ import { type UserId, userStreamOf } from '../../../events/ids.ts';
 
 const removalsGeneration = 8;
 
+/** From this generation on, the author is also notified of a removal outside a channel. */
+export const removalNoticeGeneration = 9;
+
 export const removalFields = {
   postId: field.id(parsePostId),
   authority: field.oneOf(removalAuthorities),
@@ -31,42 +35,48 @@ const reasonKey = ({ postId }: { readonly postId: string }) => `removal ${postId
 
 export const removedPostEvents = {
   /** Without a `PostDeleted` after it, it replaces an earlier removal of the post. */
-  PostRemoved: defineEvent('PostRemoved', {
-    generation: removalsGeneration,
-    fields: {
-      ...removalFields,
-      reason: field.text.personal().optional(),
-      /** The staff's decision, which has their reason. */
-      decisionId: field.nonEmptyText.optional(),
-    },
-    affects: ['subscriptions'],
-    ifUndone: keepRemovals,
-    ifLost: {
-      recreate: [
-        addedRows(
-          'post_removals',
-          `author_id as owner, post_id as "postId", authority, channel_id as "channelId", by_id as "by",
+  PostRemoved: withAddedField(
+    removalsGeneration,
+    defineEvent('PostRemoved', {
+      version: 2,
+      generation: removalNoticeGeneration,
+      fields: {
+        ...removalFields,
+        reason: field.text.personal().optional(),
+        /** The staff's decision, which has their reason. */
+        decisionId: field.nonEmptyText.optional(),
+        /** The author is notified although the post is in no channel. */
+        notifies: field.flag,
+      },
+      affects: ['subscriptions'],
+      ifUndone: keepRemovals,
+      ifLost: {
+        recreate: [
+          addedRows(
+            'post_removals',
+            `author_id as owner, post_id as "postId", authority, channel_id as "channelId", by_id as "by",
           (select reason from live.removal_reasons where removal_reasons.post_id = post_removals.post_id) as reason`,
-          '(post_id in (select id from rebuilt.hidden_posts) or post_id in (select id from rebuilt.posts))',
-        ),
-      ],
-    },
-    redaction: {
-      ends: reasonKey,
-      rules: [
-        {
-          fields: ['reason'],
-          // The author's notification shows the reason even after the post is gone.
-          until: (event) => [
-            reasonKey(event),
-            ...(event.channelId ? [{ stream: userStreamOf(event.channelId) }] : []),
-            ...(notifiesOfRemoval(event) ? [] : [postKey(event)]),
-          ],
-          repair: { noneBecause: 'a removal needs no reason' },
-        },
-      ],
-    },
-  }),
+            '(post_id in (select id from rebuilt.hidden_posts) or post_id in (select id from rebuilt.posts))',
+          ),
+        ],
+      },
+      redaction: {
+        ends: reasonKey,
+        rules: [
+          {
+            fields: ['reason'],
+            // The author's notification shows the reason even after the post is gone.
+            until: (event) => [
+              reasonKey(event),
+              ...(event.channelId ? [{ stream: userStreamOf(event.channelId) }] : []),
+              ...(notifiesOfRemoval(event) ? [] : [postKey(event)]),
+            ],
+            repair: { noneBecause: 'a removal needs no reason' },
+          },
+        ],
+      },
+    }),
+  ),
   PostRestored: defineEvent('PostRestored', {
     generation: removalsGeneration,
     fields: removalFields,
@@ -114,8 +124,13 @@ export const removedPostEvents = {
 export type PostRemoved = EventOf<typeof removedPostEvents, 'PostRemoved'>;
 
 /** The staff's decision has a notice of its own. */
-export const notifiesOfRemoval = ({ channelId, authority, silent }: ValuesOf<typeof removalFields>): boolean =>
-  channelId !== undefined && authority !== 'STAFF' && !silent;
+export const notifiesOfRemoval = ({
+  channelId,
+  authority,
+  silent,
+  notifies,
+}: ValuesOf<typeof removalFields> & { readonly notifies?: true }): boolean =>
+  (channelId !== undefined || notifies === true) && authority !== 'STAFF' && !silent;
 
 export const notifiesOfRestoration = ({ by, silent }: EventOf<typeof removedPostEvents, 'PostRestored'>, author: UserId): boolean =>
   by !== author && !silent;

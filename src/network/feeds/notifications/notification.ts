@@ -20,9 +20,10 @@ export const channelKinds = [
   'CHANNEL_REQUEST_APPROVED',
   'CHANNEL_REQUEST_DECLINED',
   'CHANNEL_POST_REMOVED',
+  'CHANNEL_MANAGER_APPOINTED',
 ] as const;
 
-export const moderationKinds = ['POST_RESTORED', 'OWNERSHIP_TRANSFERRED', 'JOINED_BY_LINK'] as const;
+export const moderationKinds = ['POST_REMOVED', 'POST_RESTORED', 'OWNERSHIP_TRANSFERRED', 'JOINED_BY_LINK'] as const;
 
 export type CommonKind = (typeof commonKinds)[number];
 export type ChannelKind = (typeof channelKinds)[number];
@@ -67,10 +68,11 @@ export interface Notification {
   readonly recipient: UserId;
   readonly kind: NotificationKind;
   readonly actor: UserRow;
-  /** Null for a follow, a follow request and the kinds about channels. */
+  /** Null for a follow, a follow request, a removal and the kinds about channels. */
   readonly postId: PostId | null;
   readonly record?: NotifyingRecord;
   readonly channel?: ChannelNotice;
+  readonly removal?: RemovalNotice | null;
   readonly thread?: ThreadNotice;
   /** It is listed but alerts no device: an invitation from a stranger, or a restoration, post or reply that closely follows another. */
   readonly isQuiet?: boolean;
@@ -111,7 +113,11 @@ export interface NotifyingRecord {
 export interface ChannelNotice {
   readonly id: UserId;
   readonly name: string;
-  readonly removal: { readonly postId: PostId; readonly reason: string | null } | null;
+}
+
+export interface RemovalNotice {
+  readonly postId: PostId;
+  readonly reason: string | null;
 }
 
 /** `STRANGERS` has notifications from users the recipient does not follow. With `strangersApart`, `ALL` and `MENTIONS` exclude those. */

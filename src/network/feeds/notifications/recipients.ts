@@ -36,7 +36,7 @@ export interface Cause {
  * - `addressed`: a post replies to, quotes or mentions the recipient, or continues their thread.
  * - `backdated`: the same, for a post that was imported with its date. It appears among the notifications, but should alert no device.
  * - `update`: a post that the recipient reposted, quoted or voted in was edited, or its poll has ended.
- * - `channel`: an invitation, a request to join, the answer to either, a new ownership, or the removal or restoration of the recipient's post.
+ * - `channel`: an invitation, a request to join, the answer to either, a new role, or the removal or restoration of the recipient's post.
  * - `new-post`: the recipient has asked to be notified about the posts of the author or of the channel.
  * - `thread`: the recipient follows the thread of a reply.
  */

@@ -62,7 +62,7 @@ export const resolvers = {
     post: ({ postId }, _, { loaders }) => (postId === null ? null : loaders.shownPost(postId)),
     thread: ({ thread, postId }) => thread && { postId: postId! },
     channel: ({ channel }, _, context) => channel && loadChannel(context, channel.id),
-    removal: ({ channel }) => channel?.removal && { ...channel.removal, postedAt: idTimestamp(channel.removal.postId) },
+    removal: ({ removal }) => removal && { ...removal, postedAt: idTimestamp(removal.postId) },
     group: groupOf,
     isNew: (row, { since = null }, { services }) => isUnread(row, resumePosition({ since }, 'notifications', services)),
   },

@@ -5,7 +5,7 @@ import { userColumns, userRow, type UserColumns } from '../../model/rows/user-ro
 import { live } from '../../model/sql/live-schema.ts';
 import type { PostId } from '../../model/values/post-id.ts';
 import { passesFilters, type FilterCheck } from './new-posts.ts';
-import type { ChannelNotice, NotificationKind, NotificationRow, NotifyingRecord } from './notification.ts';
+import type { ChannelNotice, NotificationKind, NotificationRow, NotifyingRecord, RemovalNotice } from './notification.ts';
 import { isMarkedSql, readMarkerSql } from './read-markers.ts';
 
 export interface NotificationColumns extends UserColumns {
@@ -23,6 +23,7 @@ export interface NotificationColumns extends UserColumns {
 interface Details {
   readonly record?: NotifyingRecord;
   readonly channel?: ChannelNotice;
+  readonly removal?: RemovalNotice | null;
   readonly thread?: { readonly id: PostId; readonly place: string };
   /** The recipient has read its post, or marked it by itself. */
   readonly isRead?: boolean;

@@ -4,7 +4,13 @@ import { apiError } from '../../../gateway/errors.ts';
 import { toIsoTime } from '../../../platform/iso-time.ts';
 import { Semaphore } from '../../../platform/semaphore.ts';
 import { type Queryable, plainArray } from '../../../projections/postgres/database.ts';
-import { isUnread, notificationId, type NotificationKind, type NotificationRow } from '../../feeds/notifications/notification.ts';
+import {
+  isUnread,
+  notificationId,
+  type NotificationKind,
+  type NotificationRow,
+  type RemovalNotice,
+} from '../../feeds/notifications/notification.ts';
 import { findNotifications } from '../../feeds/notifications/queries.ts';
 import type { Candidate } from '../../feeds/notifications/recipients.ts';
 import { shouldNotify } from '../../messaging/direct-messages/policy.ts';
@@ -29,6 +35,8 @@ export interface FeedNotification {
   readonly record: { readonly collection: string; readonly key: string; readonly data: Data | null } | null;
   /** Present only for the kinds about channels. */
   readonly channel?: { readonly id: UserId; readonly externalId: string | null; readonly name: string; readonly reason: string | null };
+  /** Present only for the removal of a post. */
+  readonly removal?: RemovalNotice;
 }
 
 export interface ItemPorts {
@@ -36,7 +44,7 @@ export interface ItemPorts {
   readonly numericIds: NumericIds;
 }
 
-type Found = Pick<FeedNotification, 'kind' | 'notificationId' | 'postId' | 'conversationId' | 'record'> &
+type Found = Pick<FeedNotification, 'kind' | 'notificationId' | 'postId' | 'conversationId' | 'record' | 'removal'> &
   Pick<NotificationRow, 'actor' | 'channel'>;
 
 /** Each message needs its own queries, which must leave connections for other requests. */
@@ -81,7 +89,7 @@ export async function loadItems(ports: ItemPorts, candidates: readonly Candidate
           id: channel.id,
           externalId: externalIds.get(channel.id) ?? null,
           name: channel.name,
-          reason: channel.removal?.reason ?? null,
+          reason: subject.removal?.reason ?? null,
         },
       }),
     };
@@ -119,7 +127,7 @@ async function loadNotifications({ database, numericIds }: ItemPorts, candidates
   for (const [index, row] of notifications.entries()) {
     // A post that has been read ends its series, so each of them would count as a first one.
     if (row === null || row.isQuiet || (row.seriesId && !isUnread(row))) continue;
-    const { kind, actor, postId, channel } = row;
+    const { kind, actor, postId, channel, removal } = row;
     const record = row.record ? { ...row.record, data: decodeData(row.record.data) } : null;
     found.set(candidates[index]!, {
       kind,
@@ -129,6 +137,7 @@ async function loadNotifications({ database, numericIds }: ItemPorts, candidates
       conversationId: null,
       record,
       ...(channel && { channel }),
+      ...(removal && { removal }),
     });
   }
   return found;

@@ -1,4 +1,8 @@
 import { afterAll, expect, test } from 'vitest';
+import type { UserId } from '../../../../src/events/ids.ts';
+import { positionParameter } from '../../../../src/events/position.ts';
+import { recipientsInChannel } from '../../../../src/network/feeds/notifications/of-channels/recipients.ts';
+import type { PostId } from '../../../../src/network/model/values/post-id.ts';
 import type { Member } from '../../../support/moderated-site.ts';
 import { readNotificationPage } from '../../../support/product.ts';
 import { startPushService } from '../../../support/push-service.ts';
@@ -12,6 +16,13 @@ afterAll(() => pushService.close());
 const { site, join, openClub } = useClubSite({ serverKeys: serverKey, pushServices: pushService.url, rates: 'unanswered=3' });
 
 async function subscribeDevice(user: Member, channels: boolean) {
+  // Otherwise, the device could still get the pushes for earlier events.
+  const end = positionParameter((await site.system.node.log.tail())!.position);
+  const behind = 'select from starling.push_checkpoints where place < $1 and exists (select from starling.push_subscriptions)';
+  await eventually(
+    async () => (await site.system.services.database.query({ text: behind, values: [end] })).length === 0,
+    'pushes are queued',
+  );
   const device = pushService.newDevice((await user.ask('{ webPushKey }')).webPushKey);
   const input = { ...device.subscription, mentions: true, answers: true, ...(!channels && { channels }) };
   await user.ask('mutation ($input: WebPushInput!) { subscribeWebPush(input: $input) { __typename } }', { input });
@@ -188,17 +199,58 @@ test('a restoration replaces the notification of the removal, and a series alert
   expect((await channelNotificationsOf(ann))[0]).toBe(`CHANNEL_POST_REMOVED ${ann.handle}`);
 });
 
+test('the author is told why a server key removed a post outside any channel, until it is restored', async () => {
+  const [author, other, server] = [await join(), await join(), userClient(site.system.urls[0], 'server', serverKey)];
+  const { id } = await author.post('Buy now');
+  const [readFeed, readPushes] = [await watchFeed(), await subscribeDevice(author, true)];
+  await server.act('removePost', `id: "${id}" reason: "No ads"`);
+  await site.system.caughtUp();
+  const query = '{ unreadNotifications notifications { edges { node { kind channel { id } removal { reason post { text } } } } } }';
+  expect(await author.ask(query)).toEqual({
+    unreadNotifications: 1,
+    notifications: { edges: [{ node: { kind: 'POST_REMOVED', channel: null, removal: { reason: 'No ads', post: { text: 'Buy now' } } } }] },
+  });
+  await expectToBeLeftOut(author, readFeed);
+  expect(await readFeed()).toMatchObject([{ kind: 'POST_REMOVED', removal: { postId: id, reason: 'No ads' } }]);
+  expect(await readPushes(other)).toEqual(['Your post was removed']);
+  await server.act('restorePost', `id: "${id}"`);
+  await site.system.caughtUp();
+  expect(await moderationNoticesOf(author)).toMatchObject([restored('Buy now'), { kind: 'MENTION' }]);
+});
+
+test('a new manager is notified for as long as they have the role, but the creator of a channel is not', async () => {
+  const { id, manager, ann, ben, setRole } = await openClub('INVITATION');
+  const [readFeed, readPushes] = [await watchFeed(), await subscribeDevice(ann, true)];
+  await setRole(ann, 'MANAGER');
+  expect(await channelNotificationsOf(ann)).toEqual([`CHANNEL_MANAGER_APPOINTED ${ann.handle}`]);
+  expect((await channelNotificationsOf(manager)).join()).not.toContain('APPOINTED');
+  expect(await readFeed()).toMatchObject([{ kind: 'CHANNEL_MANAGER_APPOINTED', channel: { id } }]);
+  expect(await readPushes(ben)).toEqual([expect.stringContaining('You are now a manager of')]);
+  await setRole(ann, 'MEMBER');
+  expect(await moderationNoticesOf(ann)).toMatchObject([{ kind: 'MENTION' }]);
+});
+
+test('removals and promotions that notified nobody when they happened do not become notifications', () => {
+  const [userId, postId] = ['ada' as UserId, 'post' as PostId];
+  expect(recipientsInChannel({ type: 'PostRemoved', postId, authority: 'SERVER' }, userId)).toEqual([]);
+  expect(recipientsInChannel({ type: 'ChannelManagerAdded', userId }, userId)).toEqual([]);
+});
+
 test('a new owner is notified', async () => {
   const { manager, ann, ben, setRole, act } = await openClub('INVITATION');
   await setRole(ann, 'MANAGER');
   const [readFeed, readPushes] = [await watchFeed(), await subscribeDevice(ann, true)];
   await act(manager, 'transferChannel', `user: "${ann.handle}"`);
-  expect(await moderationNoticesOf(ann)).toEqual([{ kind: 'OWNERSHIP_TRANSFERRED', post: null, channel: { name: 'The <Committee>' } }]);
-  await expectToBeLeftOut(ann, readFeed);
+  const promotion = { kind: 'CHANNEL_MANAGER_APPOINTED' };
+  expect(await moderationNoticesOf(ann)).toMatchObject([
+    { kind: 'OWNERSHIP_TRANSFERRED', channel: { name: 'The <Committee>' } },
+    promotion,
+  ]);
+  expect(await readFeed('&includeModeration=false')).toEqual([]);
   expect(await readFeed()).toMatchObject([{ kind: 'OWNERSHIP_TRANSFERRED' }]);
   expect(await readPushes(ben)).toEqual([expect.stringContaining('You are now the owner of')]);
   await act(ann, 'transferChannel', `user: "${manager.handle}"`);
-  expect(await moderationNoticesOf(ann)).toMatchObject([{ kind: 'MENTION' }]);
+  expect(await moderationNoticesOf(ann)).toMatchObject([{ kind: 'MENTION' }, promotion]);
 });
 
 test('a server key invites without a sender, even after a refusal, and adds members silently', async () => {

@@ -11,18 +11,18 @@ import { isViewer } from '../../model/viewer.ts';
 import { cardLinkProps } from '../../navigation/router.ts';
 import type { Notification } from './live.ts';
 
-/** An invitation, a request to join, the answer to either, the use of a link, a transfer of ownership, or the removal of the viewer's post. */
+/** An invitation, a request to join, the answer to either, the use of a link, a new role, or the removal of the viewer's post. */
 export function ChannelNotificationRow({
   notification: { kind, actor, channel, removal, createdAt },
 }: {
   readonly notification: Notification;
 }) {
-  if (!channel || isMutedOrBlocked(actor.handle)) return null;
+  if (isMutedOrBlocked(actor.handle)) return null;
   // Where the managers stay unnamed, the viewer is given as the actor.
   const isNamed = !isViewer(actor.handle);
-  const text = channelNotificationMessage(kind as DescribedKind, isNamed);
+  const text = channel ? channelNotificationMessage(kind as DescribedKind, isNamed) : 'removals.removedNotice';
   const excerpt = removal?.post?.contentWarning ?? removal?.post?.text;
-  const path = removal?.post ? '/standing/removed' : `/channels/${channel.id}${channelNotificationQuery(kind)}`;
+  const path = removal?.post || !channel ? '/standing/removed' : `/channels/${channel.id}${channelNotificationQuery(kind)}`;
   const values = {
     name: (
       <b>
@@ -31,13 +31,13 @@ export function ChannelNotificationRow({
     ),
     channel: (
       <b>
-        <bdi>{channel.name}</bdi>
+        <bdi>{channel?.name}</bdi>
       </b>
     ),
   };
   return (
     <article class="notification" {...cardLinkProps(path)}>
-      <Icon name="channel" />
+      <Icon name={channel ? 'channel' : 'bell'} />
       <div>
         <p class="notification-avatars">
           {isNamed ? (

@@ -95,7 +95,7 @@ function subscribeToNotifications(): () => void {
           // Only the server knows whether a reply takes the place of an unread entry for its thread.
           if (node.kind === 'THREAD' || (isPostNotification(node) && node.post?.isReply)) recount();
           // The subscription has no room for the fields of these kinds, and a restoration replaces an older notification.
-          if (/^(CHANNEL_|OWNERSHIP_|JOINED_|POST_RESTORED)/.test(node.kind)) return resyncSoon();
+          if (/^(CHANNEL_|OWNERSHIP_|JOINED_|POST_REMOVED|POST_RESTORED)/.test(node.kind)) return resyncSoon();
           liveNotifications.value = [
             ...liveNotifications.peek(),
             storeNotification({ cursor, node: { ...node, isNew: true, reply: null, thread: null, channel: null, removal: null } }),

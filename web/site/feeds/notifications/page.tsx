@@ -106,7 +106,7 @@ function NotificationList({ tab, since }: { readonly tab: Tab; readonly since: s
         group.post && <PostRow id={group.post.id} parent={group.reply?.parent} showsParentExcerpt />
       ) : group.kind === 'THREAD' ? (
         <ThreadNotificationRow notification={group} />
-      ) : group.channel ? (
+      ) : group.channel || group.removal ? (
         <ChannelNotificationRow notification={group} />
       ) : (
         <NotificationRow group={group} />

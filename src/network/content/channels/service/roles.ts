@@ -11,6 +11,7 @@ import { findCredentials } from '../../../identity/accounts/queries.ts';
 import { findRole } from '../../../identity/roles/roles.ts';
 import { invite, type Invitation } from '../invitations/service.ts';
 import { completeAdmission } from '../../channel-admissions/complete.ts';
+import { promotionNoticeGeneration } from '../events.ts';
 import { appointManager } from './manage.ts';
 import { isProduct } from '../../../../gateway/context.ts';
 
@@ -51,7 +52,9 @@ export async function setChannelRole(context: Context, { id, user, role: wanted,
   if (isByStaff) return checkTakeover(context, view.channel, userId, 'user') ?? appointManager(context, channelId, userId, commandId);
   const command = { type: 'SetChannelRole', userId, role, absent: await findAbsentManagers(database, channelId) } as const;
   const notifies = current === 'REQUESTED';
+  const notifiesOfPromotion = role === 'MANAGER' && context.services.cluster.understands(promotionNoticeGeneration);
   const facts = {
+    ...(notifiesOfPromotion && { notifiesOfPromotion }),
     ...(isWaiting && { isWaiting }),
     ...(notifies && { notifies }),
     formerRole: current,

@@ -4,6 +4,7 @@ import type { PostActionInput } from '../../posts/input.ts';
 import type { PostId } from '../../../model/values/post-id.ts';
 import { type Result, fail } from '../../../model/result.ts';
 import { checkManagedPost } from '../../channels/service/posts.ts';
+import { removalNoticeGeneration } from '../events.ts';
 import { findRemovals } from '../queries.ts';
 import { isProduct } from '../../../../gateway/context.ts';
 import { loadRemovedPost } from './read.ts';
@@ -39,7 +40,8 @@ export async function removePost(context: Context, input: RemovalInput, { onlyIn
     const banned = await setChannelRole(context, { id: channelId!, user: authorId, role: 'BANNED', commandId: input.commandId });
     if (!banned.ok) return banned;
   }
-  const notice = { ...(channelId && { channelId }), ...(reason && { reason }) };
+  const notifies = !channelId && context.services.cluster.understands(removalNoticeGeneration);
+  const notice = { ...(channelId && { channelId }), ...(reason && { reason }), ...(notifies && { notifies }) };
   const command =
     by === authorId
       ? ({ type: 'RemoveChannelPost', postId, managerId: by } as const)

@@ -4,7 +4,7 @@ import type { PushMessage } from '../../../model/ports/push-notifier.ts';
 import type { NotificationRow } from '../notification.ts';
 
 /**
- * The text for Web Push and email, or undefined if the notification is about neither a channel nor a restoration, or should alert nobody.
+ * The text for Web Push and email, or undefined if the notification is about neither a channel nor a removed post, or should alert nobody.
  * It omits the reason for a removal, because anyone can read a lock screen.
  */
 export function describeChannelNotification(
@@ -12,6 +12,7 @@ export function describeChannelNotification(
   t: Translate,
 ): Pick<PushMessage, 'title' | 'body' | 'path'> | undefined {
   if (isQuiet) return undefined;
+  if (kind === 'POST_REMOVED') return { title: t('removals.removedNotice'), body: '', path: 'notifications' };
   if (kind === 'POST_RESTORED') return { title: t('removals.restoredNotice'), body: '', path: 'notifications' };
   if (channel === undefined) return undefined;
   const isNamed = actor.id !== recipient;

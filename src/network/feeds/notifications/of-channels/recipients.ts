@@ -12,6 +12,8 @@ export function recipientsInChannel(event: DomainEvent, owner: UserId): readonly
       return event.senderId ? [event.senderId] : [];
     case 'ChannelRequestAnswered':
       return [event.userId];
+    case 'ChannelManagerAdded':
+      return event.notifies ? [event.userId] : [];
     case 'PostRemoved':
       return notifiesOfRemoval(event) ? [owner] : [];
     case 'PostRestored':

@@ -26,7 +26,8 @@ const selectNotices = (
 ): string => `select place, kind, ${actor} as actor, null::uuid as post_id, notified_at, channel_id, about, reason
   from ${live}.channel_notifications where recipient = ${recipient} and kind <> 'CHANNEL_REQUEST'`;
 
-const removal = `case event.kind when 'CHANNEL_POST_REMOVED' then json_build_object('postId', event.about, 'reason', event.reason) end`;
+const removal = `case when event.kind in ('CHANNEL_POST_REMOVED', 'POST_REMOVED')
+  then json_build_object('postId', event.about, 'reason', event.reason) end`;
 
 export const channelSource: Source = {
   kinds: storedChannelKinds,
@@ -36,6 +37,7 @@ export const channelSource: Source = {
     ${selectInvitation('event.channel_id', recipient)} and coalesce(open.invited_by, open.user_id) = event.actor offset 0))
     and (event.kind <> 'POST_RESTORED' or exists (select from ${live}.posts post where post.id = event.about and ${canViewPost(recipient, 'post')} offset 0))`,
   details: ({ recipient }) => `case event.kind when 'POST_RESTORED' then ${restorationSql(recipient)}
+    when 'POST_REMOVED' then json_build_object('removal', ${removal})
     else ${channelNoticeSql(recipient, 'event.channel_id', removal)} end`,
 };
 
@@ -53,5 +55,5 @@ export function channelNoticeSql(recipient: UserSql, channel: string, removalJso
     and exists (select from ${live}.profile_changes change where change.user_id = channels.id and field = 'name' and change.place >
       (${possibleDepartures('channels.id', recipient)} order by ended.place limit 1) offset 0)`;
   const name = `(select case when ${revealsName} then '${unknownChannelName}' else name end from ${live}.channels where id = ${channel})`;
-  return `json_build_object('channel', json_build_object('id', ${channel}, 'name', ${name}, 'removal', ${removalJson}), 'isQuiet', ${isQuiet})`;
+  return `json_build_object('channel', json_build_object('id', ${channel}, 'name', ${name}), 'removal', ${removalJson}, 'isQuiet', ${isQuiet})`;
 }

@@ -21,20 +21,25 @@ const rowOf = (recipient: UserId, kind: ChannelKind | ModerationKind, actor: Use
   notified_at: time,
 });
 
-const toRemovalRow = ({ postId, channelId, reason }: Pick<PostRemoved, 'postId' | 'channelId' | 'reason'>, { user, time }: EventContext) =>
-  channelId ? { ...keyOf(user, channelId, 'CHANNEL_POST_REMOVED', postId), actor: user, reason: reason || null, notified_at: time } : [];
+type Removal = Pick<PostRemoved, 'postId' | 'channelId' | 'reason'>;
 
-const removalKeys = ({ postId, channelId }: Pick<PostRemoved, 'postId' | 'channelId'>, author: UserId) =>
-  channelId ? [keyOf(author, channelId, 'CHANNEL_POST_REMOVED', postId)] : [];
-
-/** A restored post need not be in a channel, so its author takes the channel's place. */
+/** In these keys, the author takes the place of a channel if there is none. */
+const removalKey = (author: UserId, { postId, channelId }: Removal) =>
+  keyOf(author, channelId ?? author, channelId ? 'CHANNEL_POST_REMOVED' : 'POST_REMOVED', postId);
 const restorationKey = (author: UserId, postId: string) => keyOf(author, author, 'POST_RESTORED', postId);
+
+const toRemovalRow = (removal: Removal, { user, time }: EventContext) => ({
+  ...removalKey(user, removal),
+  actor: user,
+  reason: removal.reason || null,
+  notified_at: time,
+});
 
 const invitationAnswer = (accepted: boolean) => (accepted ? 'CHANNEL_INVITATION_ACCEPTED' : 'CHANNEL_INVITATION_DECLINED');
 const requestAnswer = (accepted: boolean) => (accepted ? 'CHANNEL_REQUEST_APPROVED' : 'CHANNEL_REQUEST_DECLINED');
 
 /**
- * The notifications about restored posts and about channels, except requests to join. A new answer replaces the earlier ones. The row of an
+ * The notifications about removed and restored posts and about channels, except requests to join. A new answer replaces the earlier ones. The row of an
  * invitation stays until the user joins, so that withdrawing and repeating it notifies nobody again.
  */
 export const channelNotifications = readModelTable({
@@ -64,7 +69,8 @@ export const channelNotifications = readModelTable({
     ChannelInvitationAnswered: ({ userId, accepted, senderId }, context) =>
       senderId ? rowOf(senderId, invitationAnswer(accepted), userId, context) : [],
     ChannelRequestAnswered: ({ userId, accepted }, context) => rowOf(userId, requestAnswer(accepted), userId, context),
-    ChannelPostRemoved: toRemovalRow,
+    ChannelManagerAdded: ({ userId, notifies }, context) => (notifies ? rowOf(userId, 'CHANNEL_MANAGER_APPOINTED', userId, context) : []),
+    ChannelPostRemoved: (event, context) => (event.channelId ? toRemovalRow(event, context) : []),
     PostRemoved: (event, context) => (notifiesOfRemoval(event) ? toRemovalRow(event, context) : []),
     PostRestored: (event, { user, time }) =>
       notifiesOfRestoration(event, user) ? { ...restorationKey(user, event.postId), actor: user, reason: null, notified_at: time } : [],
@@ -79,8 +85,9 @@ export const channelNotifications = readModelTable({
     ChannelInvitationAnswered: ({ userId, senderId }, { user }) =>
       senderId ? [true, false].map((accepted) => keyOf(senderId, user, invitationAnswer(accepted), userId)) : [],
     ChannelRequestAnswered: ({ userId }, { user }) => [true, false].map((accepted) => keyOf(userId, user, requestAnswer(accepted), userId)),
-    PostRemoved: (event, { user }) => [restorationKey(user, event.postId), ...removalKeys(event, user)],
-    PostRestored: (event, { user }) => removalKeys(event, user),
+    PostRemoved: (event, { user }) => [restorationKey(user, event.postId), removalKey(user, event)],
+    PostRestored: (event, { user }) => removalKey(user, event),
+    ChannelManagerRemoved: ({ userId }, { user }) => keyOf(userId, user, 'CHANNEL_MANAGER_APPOINTED', userId),
     ChannelOwnerChanged: (_, { user }) => ({ channel_id: user, kind: 'OWNERSHIP_TRANSFERRED' }),
     ChannelLinkUsed: ({ userId, creatorId, admits }, { user }) =>
       admits && creatorId ? keyOf(creatorId, user, 'JOINED_BY_LINK', userId) : [],
