@@ -53,6 +53,7 @@ const kindMessages = {
 export const outcomeMessages = {
   OPEN: 'reports.open',
   ACTED: 'reports.acted',
+  REVERSED: 'reports.reversed',
   DISMISSED: 'reports.dismissed',
   CLOSED: 'reports.closed',
 } as const;

@@ -149,6 +149,14 @@ export const decisionsTexts = {
     ja: 'コマンドラインから',
     ar: 'من سطر الأوامر',
   },
+  'moderationLog.viaServerKey': {
+    en: 'With a server key',
+    de: 'Mit einem Serverschlüssel',
+    es: 'Con una clave de servidor',
+    fr: 'Avec une clé de serveur',
+    ja: 'サーバーキーで',
+    ar: 'بمفتاح خادم',
+  },
   'moderationLog.rule': {
     en: 'Rule: {rule}',
     de: 'Regel: {rule}',

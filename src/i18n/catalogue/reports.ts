@@ -115,6 +115,14 @@ export const reportsTexts = {
     ja: '未対応の異議申し立てがあります。',
     ar: 'هناك اعتراض قيد الانتظار.',
   },
+  'appeals.overruled': {
+    en: 'One of your moderation decisions was reversed.',
+    de: 'Eine deiner Moderationsentscheidungen wurde aufgehoben.',
+    es: 'Se ha revocado una de tus decisiones de moderación.',
+    fr: 'L’une de tes décisions de modération a été annulée.',
+    ja: 'あなたのモデレーションの決定が取り消されました。',
+    ar: 'أُلغي أحد قراراتك في الإشراف.',
+  },
   'appeals.open': {
     en: 'Appeal awaiting review',
     de: 'Einspruch wird geprüft',
@@ -188,6 +196,14 @@ export const reportsTexts = {
     fr: 'La modération a donné suite à ton signalement.',
     ja: 'モデレーターが通報を受けて措置を取りました。',
     ar: 'اتخذ المشرفون إجراءً بشأن بلاغك.',
+  },
+  'reports.reversed': {
+    en: 'The moderators have reviewed your report again, and have taken back their action.',
+    de: 'Die Moderation hat deine Meldung erneut geprüft und ihre Maßnahme zurückgenommen.',
+    es: 'La moderación ha vuelto a revisar tu denuncia y ha retirado la medida.',
+    fr: 'La modération a réexaminé ton signalement et a annulé sa mesure.',
+    ja: 'モデレーターが通報を再確認し、措置を取り消しました。',
+    ar: 'راجع المشرفون بلاغك مجددًا وتراجعوا عن الإجراء.',
   },
   'reports.dismissed': {
     en: 'The moderators reviewed your report and took no action.',

@@ -140,6 +140,14 @@ test(
     await act('rude', 'appeal', { decisionId, words: 'A joke' });
     expect((await smtp.next('mod@example.org')).subject).toContain('An appeal');
     expect(await logAfterErasure()).toContain('You fool');
+
+    await act('mod2', 'answerAppeal', { handle: 'rude', decisionId, granted: true });
+    expect((await smtp.next('witness@example.org')).text).toContain('have taken back their action');
+    expect((await smtp.next('mod@example.org')).subject).toContain('One of your moderation decisions was reversed');
+    expect(await ask('witness2', '{ standing { reports { outcome } } }')).toEqual({
+      standing: { reports: [{ outcome: 'REVERSED' }] },
+    });
+    expect(await ask('witness2', '{ unreadStanding }')).toEqual({ unreadStanding: 1 });
   },
 );
 

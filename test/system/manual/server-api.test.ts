@@ -3,7 +3,6 @@ import { codeBlocksOf, findExample, outputPattern, runShell } from '../../suppor
 import { readPage } from '../../support/page-links.ts';
 import { ensureUser, gqlAs, serverKey } from '../../support/server-api.ts';
 import { startWholeSystem } from '../../support/whole-system.ts';
-import { gql } from '../../support/graphql-client.ts';
 
 test('the examples of the server API return the documented responses', async () => {
   const system = await startWholeSystem({ serverKeys: serverKey });
@@ -16,14 +15,10 @@ test('the examples of the server API return the documented responses', async () 
 });
 
 test("the moderation examples suspend a product's user, who can then read the reason", async () => {
-  const system = await startWholeSystem({ serverKeys: serverKey, backendOnly: 'true', operators: 'admin' });
+  const system = await startWholeSystem({ serverKeys: serverKey, backendOnly: 'true' });
   onTestFinished(() => system.stop());
   const [url] = system.urls;
-  const admin = { handle: 'admin', password: 'correct horse' };
-  await system.runOperation({ job: 'create-user', arguments: admin }, { signal: new AbortController().signal, report: () => undefined });
-  const { login } = await gql(url, 'mutation ($admin: LoginInput!) { login(input: $admin) { token } }', { admin });
-  await Promise.all([ensureUser(url, '42'), ensureUser(url, 'reporter'), ensureUser(url, 'moderation-bot', { handle: 'bot' })]);
-  await gql(url, 'mutation { setModerator(input: { handle: "bot", moderator: true }) { position } }', {}, login.token);
+  await Promise.all([ensureUser(url, '42'), ensureUser(url, 'reporter')]);
   const { data } = await gqlAs(url, '42', 'mutation { createPost(input: { text: "Buy now" }) { post { id } } }');
   await gqlAs(url, 'reporter', `mutation { report(input: { postId: "${data.createPost.post.id}", reason: "Spam" }) { commandId } }`);
   await system.caughtUp();

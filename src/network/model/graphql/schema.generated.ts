@@ -82,7 +82,7 @@ export type RemovalAuthority = 'MANAGER' | 'SERVER' | 'STAFF';
 
 export type ReplyOrder = 'NEWEST' | 'OLDEST' | 'BEST';
 
-export type ReportOutcome = 'OPEN' | 'ACTED' | 'DISMISSED' | 'CLOSED';
+export type ReportOutcome = 'OPEN' | 'ACTED' | 'REVERSED' | 'DISMISSED' | 'CLOSED';
 
 export type Role = 'OPERATOR' | 'MODERATOR';
 
@@ -2277,6 +2277,7 @@ export interface ObjectTypes {
     readonly appealable: boolean;
     readonly at: number;
     readonly by?: string | null;
+    readonly byServerKey: boolean;
     readonly channel?: Source<'ChannelAction'> | null;
     readonly decisionId?: string | null;
     readonly handle: string;

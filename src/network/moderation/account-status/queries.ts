@@ -4,6 +4,7 @@ import type { UserId } from '../../../events/ids.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import type { ReportId } from '../../model/values/report-id.ts';
+import { reversalPlace } from '../decisions/reversal.ts';
 import { isNotice, type ChannelChoice } from '../record/queries.ts';
 import { isChannel } from '../../model/values/channel.ts';
 
@@ -17,7 +18,7 @@ export interface OwnReport {
   /** Empty for a channel. */
   readonly handle: Handle;
   readonly reason: string;
-  readonly outcome: 'OPEN' | 'ACTED' | 'DISMISSED' | 'CLOSED';
+  readonly outcome: 'OPEN' | 'ACTED' | 'REVERSED' | 'DISMISSED' | 'CLOSED';
 }
 
 const isOwnReport = ({ includeChannels }: ChannelChoice) =>
@@ -27,7 +28,7 @@ const isOwnReport = ({ includeChannels }: ChannelChoice) =>
 const notices = (
   choice: ChannelChoice,
 ) => `(select place from ${live}.mod_record entry where ${isNotice(choice, 'news')} and kind <> 'APPEAL'
-  union all select closed_place from ${live}.reports where ${isOwnReport(choice)} and closed_place is not null) notices`;
+  union all select coalesce(${reversalPlace}, closed_place) from ${live}.reports where ${isOwnReport(choice)} and closed_place is not null) notices`;
 
 export async function readUnreadCount(db: Queryable, userId: UserId, choice: ChannelChoice): Promise<number> {
   const [found] = await db.query<{ count: number }>({
@@ -48,9 +49,10 @@ export async function advanceReadMarker(db: Queryable, userId: UserId, choice: C
 
 export function readOwnReports(db: Queryable, userId: UserId, choice: ChannelChoice): Promise<OwnReport[]> {
   return db.query({
-    text: `select reports.id, reports.place, reported_at::float8 as at, user_id as "userId", coalesce(handle, '') as handle, reason, outcome
-      from ${live}.reports left join ${live}.users on users.id = user_id
-      where ${isOwnReport(choice)} order by coalesce(closed_place, reports.place) desc limit ${limits.pageSizeMax}`,
+    text: `select reports.id, reports.place, reported_at::float8 as at, user_id as "userId", coalesce(handle, '') as handle, reason,
+        case when reversal.place is null then outcome else 'REVERSED' end as outcome
+      from ${live}.reports left join ${live}.users on users.id = user_id, lateral (select ${reversalPlace} as place offset 0) reversal
+      where ${isOwnReport(choice)} order by coalesce(reversal.place, closed_place, reports.place) desc limit ${limits.pageSizeMax}`,
     values: [userId],
   });
 }

@@ -6,6 +6,7 @@ import { SetsByKey } from '../../../platform/collections/large-collections.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import type { FeedItem } from '../../model/live/feed-item.ts';
 import type { FeedEvent } from '../../model/live/watchers.ts';
+import { reversalPlace } from '../decisions/reversal.ts';
 import { moderationRecord } from '../record/table.ts';
 import { isShownToUser } from '../record/queries.ts';
 
@@ -41,7 +42,9 @@ export class AccountStatusWatchers {
       text: `select user_id as id from ${live}.mod_record entry where place = any($1::bigint[]) and ${isShownToUser}
         union select term.user_id from ${live}.mod_record entry join ${live}.manager_terms term on channel_id = entry.user_id
           where entry.place = any($1::bigint[]) and ${isShownToUser} and (entry.place < ended) is not false
-        union select reporter_id from ${live}.reports where id = any($2::uuid[])`,
+        union select reporter_id from ${live}.reports where id = any($2::uuid[])
+        union select reporter_id from ${live}.mod_record entry join ${live}.reports using (user_id)
+          where entry.place = any($1::bigint[]) and kind in ('APPEAL_GRANTED', 'POST_RESTORED') and ${reversalPlace} = entry.place`,
       values: [plainArray(recorded.map(({ position }) => positionParameter(position))), plainArray(reportIds)],
     });
     for (const { id } of users) for (const stream of this.#byViewer.get(id)) stream.push(itemAt(recorded.at(-1)!.position));

@@ -3,6 +3,7 @@ import { plainArray } from '../../../projections/postgres/database.ts';
 import type { NetworkServices } from '../../model/context.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import type { DecisionId } from '../decisions/events.ts';
+import { serverKeyModerator } from '../decisions/server-key.ts';
 import { findStaff } from '../../identity/roles/roles.ts';
 import { isChannel } from '../../model/values/channel.ts';
 import { managersOfAppeal } from '../channel-cases/concerned.ts';
@@ -79,6 +80,8 @@ function rejectionOf(
   if (managerIds.includes(viewer)) return 'manages-channel';
   const isEligible = (member: UserId) => operators.includes(member) || !(isByStaff || liftsOperatorSuspension);
   if (!isEligible(viewer)) return isByStaff ? 'operators-only' : 'suspended-by-operator';
+  // The key stands for all of a product's moderators, so only the product can keep them from reviewing their own decisions.
+  if (viewer === serverKeyModerator) return undefined;
   const hasOtherReviewer = staff.some(
     (member) => member !== viewer && member !== userId && !managerIds.includes(member) && isEligible(member),
   );

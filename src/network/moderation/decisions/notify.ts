@@ -2,7 +2,7 @@ import { limits } from '../../../config/limits.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { Translate } from '../../../i18n/catalogue.ts';
 import type { NetworkServices } from '../../model/context.ts';
-import { isStrike, reportOutcome, type AnyMeasure, type ChannelMeasure } from './events.ts';
+import { isStrike, type AnyMeasure, type ChannelMeasure } from './events.ts';
 import { findStaff } from '../../identity/roles/roles.ts';
 import { headlineOf, outcomeMessages, type ModerationNotice } from '../../../i18n/moderation.ts';
 
@@ -49,11 +49,11 @@ export async function notifyUser(services: NotificationServices, users: UserId |
 export function notifyReporters(
   services: NotificationServices,
   reporters: readonly UserId[],
-  measures: readonly AnyMeasure[],
+  outcome: keyof typeof outcomeMessages,
 ): Promise<void> {
   return notify(services, [...new Set(reporters)], {
     path: 'standing',
-    headline: (t) => t(outcomeMessages[reportOutcome(measures)]),
+    headline: (t) => t(outcomeMessages[outcome]),
     paragraphs: (t, headline) => [headline, t('mail.moderation.details')],
   });
 }
@@ -69,6 +69,14 @@ export async function notifyStaff(
     path: 'moderation',
     headline: (t) => t(messageId),
     paragraphs: (t, headline) => [headline, t('mail.moderation.queue')],
+  });
+}
+
+export function notifyOverruled(services: NotificationServices, moderator: UserId): Promise<void> {
+  return notify(services, [moderator], {
+    path: 'moderation/record',
+    headline: (t) => t('appeals.overruled'),
+    paragraphs: (t, headline) => [headline, t('mail.moderation.details')],
   });
 }
 

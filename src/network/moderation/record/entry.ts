@@ -15,6 +15,7 @@ export interface RecordEntry {
   readonly handle: Handle;
   readonly userDeleted: boolean;
   readonly by: Handle | null;
+  readonly byServerKey: boolean;
   readonly decisionId: DecisionId | null;
   readonly postId: PostId | null;
   readonly measures: readonly AnyMeasure[];

@@ -5,6 +5,7 @@ import { admissionKinds } from '../../identity/registration/events.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import { announcementKinds } from '../announcements/events.ts';
 import { commandLineDecisionId, type DecisionId } from '../decisions/events.ts';
+import { serverKeyModerator } from '../decisions/server-key.ts';
 import { isDeleted } from '../../visibility/accounts-sql.ts';
 import type { RecordEntry } from './entry.ts';
 import { appealStatusSql, isContestable, isInEffect } from '../../visibility/decisions-sql.ts';
@@ -29,7 +30,7 @@ function read(db: Queryable, where: string, values: readonly unknown[], count: n
     text: `select entry.place as id, at::float8, kind, ${subject} as "userId", coalesce(users.handle, '') as handle,
         ${isDeleted(subject)} as "userDeleted", (select handle from ${live}.users where id = manager_id) as manager,
         ${concernsViewer} as "concernsViewer", ${viewer ? `${concernsViewer} and not ${isManaging(viewer, subject)}` : 'false'} as "isFormerManager",
-        (select handle from ${live}.users where id = by_id) as by, decision_id as "decisionId",
+        (select handle from ${live}.users where id = by_id) as by, (by_id = '${serverKeyModerator}') is true as "byServerKey", decision_id as "decisionId",
         coalesce(entry.post_id, reports.post_id) as "postId", measures, rule, until::float8, people::float8, (${appealStatusSql}) as appeal,
         coalesce((select text from ${live}.announcements where saved_place = entry.place), words) as words,
         coalesce(decision_id, '') = '${commandLineDecisionId}' and not exists (
@@ -41,6 +42,8 @@ function read(db: Queryable, where: string, values: readonly unknown[], count: n
     values,
   });
 }
+
+const withoutModerator = (entry: RecordEntry): RecordEntry => ({ ...entry, by: null, byServerKey: false });
 
 /** These entries concern no account, and are filed under the staff member who acted. */
 const isSiteWide = `entry.kind in ('TREND_REMOVED', 'TREND_RESTORED', 'THREAD_LOCKED', 'THREAD_UNLOCKED', '${announcementKinds.join("', '")}')`;
@@ -61,7 +64,7 @@ async function readForStaff(db: Queryable, viewer: UserId, where: string, value:
     '$1',
   );
   const handle = (await findAccount(db, viewer))?.handle;
-  return entries.map((each) => ((each.userId === viewer || each.concernsViewer) && each.by !== handle ? { ...each, by: null } : each));
+  return entries.map((each) => ((each.userId === viewer || each.concernsViewer) && each.by !== handle ? withoutModerator(each) : each));
 }
 
 export function readRecord(
@@ -101,13 +104,13 @@ export function isNotice({ includeChannels }: ChannelChoice, which: 'all' | 'new
 /** Omits the moderators' names. */
 export async function readNotices(db: Queryable, user: UserId, choice: ChannelChoice): Promise<RecordEntry[]> {
   const entries = await read(db, isNotice(choice, 'all'), [user], limits.pageSizeMax, '$1');
-  return entries.map((notice) => ({ ...notice, by: null }));
+  return entries.map(withoutModerator);
 }
 
 export async function readUnreadNotices(db: Queryable, user: UserId, choice: ChannelChoice): Promise<RecordEntry[]> {
   const isUnread = `kind <> 'APPEAL' and entry.place > coalesce((select place from starling.standing_marks where user_id = $1), 0)`;
   const entries = await read(db, `${isNotice(choice, 'news')} and ${isUnread}`, [user], limits.pageSizeMax, '$1');
-  return entries.map((unread) => ({ ...unread, by: null }));
+  return entries.map(withoutModerator);
 }
 
 export async function findDecision(db: Queryable, user: UserId, id: DecisionId): Promise<RecordEntry | undefined> {

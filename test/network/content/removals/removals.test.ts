@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { download } from '../../../support/images.ts';
 import { quietOperation, type Member } from '../../../support/moderated-site.ts';
-import { serverKey } from '../../../support/server-api.ts';
+import { ensureUser, gqlAs, serverKey } from '../../../support/server-api.ts';
 import { readAll } from '../../../support/whole-log.ts';
 import { homeOf, notificationsOf, textsOf, useClubSite } from '../channels/club-site.ts';
 import type { ErasureSummary } from '../../../../src/operations/erase/summary.ts';
@@ -71,7 +71,10 @@ test('a restored post is back at its place with all that belongs to it, and noti
     post: null,
     parent: { replyCount: 0, quoteCount: 0 },
     image: 404,
-    notified: [['CONVERSATION', 'FOLLOW'], ['REPLY']],
+    notified: [
+      ['CONVERSATION', 'FOLLOW'],
+      ['POST_REMOVED', 'REPLY'],
+    ],
   });
   expect(JSON.stringify(during.lists)).not.toContain(post.id);
   expect((await author.ask(`{ removedPost(url: "${post.url}") { reason removedBy media { url } } }`)).removedPost).toEqual({
@@ -389,4 +392,54 @@ test('an open appeal keeps a removed post beyond its 30 days, and granting it br
     type: 'PostPurged',
     postId: appeals[1]!.post.id,
   });
+});
+
+const outcomesOf = async (reporter: Member) =>
+  (await reporter.ask('{ standing { reports { outcome } } }')).standing.reports.map(({ outcome }: { outcome: string }) => outcome);
+
+test.for([
+  ['DELETE', 'REVERSED'],
+  ['DELETE WARN', 'ACTED'],
+])('after staff restore the post of a decision with %s, its report is %s', async ([measures, outcome]) => {
+  const [author, reporter] = await Promise.all([join(), join()]);
+  const post = await author.post('Borderline');
+  await reporter.act('report', `postId: "${post.id}" reason: "Rude"`);
+  await decide(site.mod, author, measures!, `postId: "${post.id}"`);
+  await on(site.mod2, 'restorePost', post);
+  expect(await outcomesOf(reporter)).toEqual([outcome]);
+});
+
+test('a server key reads and decides cases, undoes its removal and answers the appeal, without a user', async () => {
+  const [author, reporter] = await Promise.all([join(), join()]);
+  const post = await author.post('Buy now');
+  await reporter.act('report', `postId: "${post.id}" reason: "Spam"`);
+  const { moderation } = await server.ask(
+    '{ moderation { waiting cases(first: 100) { person { handle } post { text } reports { reason } } } }',
+  );
+  expect(moderation.cases).toContainEqual({ person: { handle: author.handle }, post: { text: 'Buy now' }, reports: [{ reason: 'Spam' }] });
+  const subject = `handle: "${author.handle}"`;
+  expect(await server.act('makeNote', `${subject} words: "Again"`)).toBe('ok');
+  expect(await server.act('decide', `${subject} postId: "${post.id}" measures: [DELETE, LIMIT] words: "No ads"`)).toBe('ok');
+  expect(await outcomesOf(reporter)).toEqual(['ACTED']);
+  expect([await on(server, 'restorePost', post), await postAs(author, post)]).toEqual(['ok', { text: 'Buy now' }]);
+
+  const { person } = await caseOf(site.mod, author, 'person { lastDecision history { kind by byServerKey } }');
+  expect(person.history).toEqual(['POST_RESTORED', 'DECISION', 'NOTE'].map((kind) => ({ kind, by: null, byServerKey: true })));
+  const decision = `decisionId: "${person.lastDecision}"`;
+  expect(await author.act('appeal', `${decision} words: "A mistake"`)).toBe('ok');
+  expect(await server.act('answerAppeal', `${decision} ${subject} granted: true`)).toBe('ok');
+  expect((await author.ask('{ standing { limited } }')).standing.limited).toBe(false);
+  expect(await server.act('decide', `${subject} seen: "${person.lastDecision}" measures: [SUSPEND] words: "Enough"`)).toBe('ok');
+  expect((await caseOf(site.mod, author, 'person { suspended }')).person.suspended).toBe(true);
+});
+
+test('a server key has the rank of a moderator, and lends it to no user for whom it acts', async () => {
+  const [{ id }, user] = [await openClub('APPROVAL'), await join()];
+  expect(await server.act('decideChannel', `id: "${id}" measures: [SUSPEND] words: "Spam"`)).toBe('ok');
+  expect(await server.act('decide', 'handle: "mod" measures: [SUSPEND] words: "No"')).toBe('operators-only');
+  await decide(site.root, user, 'SUSPEND');
+  const { lastDecision } = (await caseOf(site.mod, user, 'person { lastDecision }')).person;
+  expect(await server.act('decide', `handle: "${user.handle}" seen: "${lastDecision}" measures: [RESTORE]`)).toBe('suspended-by-operator');
+  await ensureUser(site.system.urls[0], 'ordinary');
+  expect((await gqlAs(site.system.urls[0], 'ordinary', '{ moderation { waiting } }')).errors[0]?.extensions?.code).toBe('FORBIDDEN');
 });

@@ -20,10 +20,11 @@ interface EntryProps {
 const appealStates = { OPEN: 'appeals.open', GRANTED: 'appeals.approved', DECLINED: 'appeals.rejected' } as const;
 
 export function RecordEntry({ entry, where, children }: EntryProps) {
-  const { kind, handle, by, rule, until, post, appeal, channel } = entry;
-  // A channel's entry names no moderator if a server key acted, or if the viewer manages the channel.
+  const { kind, handle, by, byServerKey, rule, until, post, appeal, channel } = entry;
+  // A channel's entry names no moderator if a server key suspended it, or if the viewer manages the channel.
   const isFromCommandLine = !channel && !isViewer(handle);
-  const showsModerator = where !== 'standing' && (by !== null || isFromCommandLine) && kind !== 'APPEAL' && kind !== 'ENDED';
+  const showsModerator = where !== 'standing' && (by !== null || byServerKey || isFromCommandLine) && kind !== 'APPEAL' && kind !== 'ENDED';
+  const source = t(byServerKey ? 'moderationLog.viaServerKey' : 'moderationLog.viaCommandLine');
   return (
     <article class="card mod-card">
       <header>
@@ -39,7 +40,7 @@ export function RecordEntry({ entry, where, children }: EntryProps) {
               <Handle of={handle} />
             </a>
           )}
-          {showsModerator && <span>{by ? rich('common.by', { name: <Handle of={by} /> }) : t('moderationLog.viaCommandLine')}</span>}
+          {showsModerator && <span>{by ? rich('common.by', { name: <Handle of={by} /> }) : source}</span>}
           <Time at={entry.at} />
           {appeal && <span class="mod-tag">{t(appealStates[appeal])}</span>}
         </p>

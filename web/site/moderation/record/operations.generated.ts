@@ -17,6 +17,7 @@ export type Entry = {
   readonly kind: RecordKind;
   readonly handle: string;
   readonly by: string | null;
+  readonly byServerKey: boolean;
   readonly decisionId: string | null;
   readonly measures: ReadonlyArray<Measure>;
   readonly rule: string;
@@ -35,7 +36,7 @@ export type Entry = {
     readonly manager: string | null;
   } | null;
 };
-export const entryFragment = "fragment Entry on RecordEntry{id at kind handle by decisionId measures rule words until people isStrike appealable appealDeadline appeal post{...Evidence}channel{id name measures manager}}";
+export const entryFragment = "fragment Entry on RecordEntry{id at kind handle by byServerKey decisionId measures rule words until people isStrike appealable appealDeadline appeal post{...Evidence}channel{id name measures manager}}";
 
 export type RecordQuery = { readonly moderation: { readonly record: ReadonlyArray<Entry> } };
 export const recordQuery = (

@@ -12,6 +12,7 @@ import { managerOf } from '../../channels/service/send.ts';
 import { parseModerationText } from '../../../model/values/moderation-text.ts';
 import { setChannelRole } from '../../channels/service/roles.ts';
 import { viewerIsOperator } from './access.ts';
+import { serverKeyModerator } from '../../../moderation/decisions/server-key.ts';
 import { requireScope } from '../../../identity/external-users/scopes.ts';
 
 interface RemovalInput extends PostActionInput {
@@ -62,7 +63,7 @@ export async function deleteRemovedPost(context: Context, input: PostActionInput
     return fail((await loadRemovedPost(context, post.id)) ? 'not-the-author' : 'post-not-found', 'id');
   if (!isOwn) requireScope(context, 'MODERATION');
   const [removal] = isOwn ? [] : await findRemovals(context.services.database, [post.id], context.services.clock.now());
-  if (removal?.removedBy === 'STAFF' && isProduct(context)) return fail('post-not-found', 'id');
+  if (removal?.removedBy === 'STAFF' && isProduct(context) && removal.removerId !== serverKeyModerator) return fail('post-not-found', 'id');
   // The record shows its posts to all staff, who may not read what a manager removed.
   const isRecorded = removal?.removedBy === 'STAFF';
   const result = await sendToAuthor(

@@ -7,7 +7,8 @@ import type { PostId } from '../../../model/values/post-id.ts';
 import { checkManagedPost } from '../../channels/service/posts.ts';
 import { findAuthorities } from './access.ts';
 import { loadChannel } from '../../channels/service/access.ts';
-import { managerOf } from '../../channels/service/send.ts';
+import { announceReversal } from '../../../moderation/decisions/reversal.ts';
+import { serverKeyModerator } from '../../../moderation/decisions/server-key.ts';
 import { mayRestore } from '../authority.ts';
 import { requireScope } from '../../../identity/external-users/scopes.ts';
 
@@ -20,22 +21,20 @@ export async function restorePost(context: Context, input: PostActionInput): Pro
   const post = await findTarget(context, input.id);
   if (post === undefined) return fail('post-not-found', 'id');
   const { id: postId, channelId } = post;
-  const [[removal], held] = await Promise.all([findRemovals(database, [postId], clock.now()), findAuthorities(context, post)]);
+  const [removal] = await findRemovals(database, [postId], clock.now());
+  const held = await findAuthorities(context, removal ?? post);
   const authority = held.find((each) => removal && mayRestore(each, removal.removedBy)) ?? held[0];
   if (authority === undefined) return explainRefusal(context, post, removal);
   if (authority === 'STAFF') requireScope(context, 'MODERATION');
   if (channelId && (await loadChannel(context, channelId))?.status === 'DELETED') return fail('channel-not-found', 'id');
   if (removal && hasExpired(removal, clock.now())) return fail('post-not-restorable', 'id');
-  const command = {
-    type: 'RestorePost',
-    postId,
-    authority,
-    ...managerOf(context),
-    ...(channelId && { channelId }),
-    byOperator: true,
-  } as const;
+  const by = context.viewerId ?? (authority === 'STAFF' ? serverKeyModerator : undefined);
+  const command = { type: 'RestorePost', postId, authority, ...(by && { by }), ...(channelId && { channelId }), byOperator: true } as const;
   const result = await sendToAuthor(context, post, command, input);
-  return result.ok ? { ...result, postId } : result;
+  if (!result.ok) return result;
+  if (by && removal?.decisionId)
+    await announceReversal(context.services, { userId: post.authorId, decisionId: removal.decisionId, by, kind: 'POST_RESTORED' });
+  return { ...result, postId };
 }
 
 /** Only the author may learn from the error that the post was removed rather than deleted. */

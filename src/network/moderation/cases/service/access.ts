@@ -1,8 +1,9 @@
 import type { UserId } from '../../../../events/ids.ts';
-import { viewerOf } from '../../../../gateway/context.ts';
+import { isProduct, viewerOf } from '../../../../gateway/context.ts';
 import { requireModerator } from '../../../identity/roles/roles.ts';
 import type { Context } from '../../../model/context.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
+import { serverKeyModerator } from '../../decisions/server-key.ts';
 
 /**
  * Catches up with the log first, so that moderators see every report and lose their access at once.
@@ -15,7 +16,14 @@ export async function requireCurrentModerator(context: Context): Promise<UserId>
   return requireModerator(context);
 }
 
-/** Like `requireCurrentModerator`, but checks only once per request. Use it for reads. */
+/** Like `requireCurrentModerator`, but also admits a server key that acts for no user. */
+export async function requireDecisionMaker(context: Context): Promise<UserId> {
+  if (!isProduct(context)) return requireCurrentModerator(context);
+  await waitForLogTail(context.services);
+  return serverKeyModerator;
+}
+
+/** Like `requireDecisionMaker`, but checks only once per request. Use it for reads. */
 export function requireReviewer(context: Context): Promise<UserId> {
-  return context.loaders.once('reviewer', () => requireCurrentModerator(context));
+  return context.loaders.once('reviewer', () => requireDecisionMaker(context));
 }

@@ -9,10 +9,11 @@ import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { fail, toResult, type Failure, type IdempotentInput, type Result } from '../../../model/result.ts';
 import { findAccountByHandle } from '../../decisions/accounts.ts';
 import type { Decide } from '../../decisions/commands.ts';
-import { parseDecisionId, type DecisionId } from '../../decisions/events.ts';
+import { parseDecisionId, reportOutcome, type DecisionId } from '../../decisions/events.ts';
 import { parseModerationText } from '../../../model/values/moderation-text.ts';
 import { parseMeasures, requireModerationText, type MeasuresInput } from '../../decisions/input.ts';
 import { notifyReporters, notifyUser } from '../../decisions/notify.ts';
+import { announceReversal } from '../../decisions/reversal.ts';
 import { findEvidence } from '../../evidence/posts.ts';
 import { isHiddenFromModerator } from '../../evidence/service.ts';
 import type { RecordEntry } from '../../record/entry.ts';
@@ -20,7 +21,7 @@ import { findAppealOutcome, findLastDecision } from '../../record/queries.ts';
 import { readOpenReports } from '../../reports/open-reports.ts';
 import { findAppealRejection, hasSuspensionAuthority } from '../authority.ts';
 import { withOperatorLock } from '../queries.ts';
-import { requireCurrentModerator } from './access.ts';
+import { requireDecisionMaker } from './access.ts';
 import type { ChannelRow } from '../../../model/values/channel.ts';
 import { findAnyChannel } from '../../channel-cases/queries.ts';
 import { findPostOwners, findRemovalByDecision } from '../../../content/removals/queries.ts';
@@ -50,7 +51,7 @@ export type DecisionResult = Result & { readonly earlier?: RecordEntry | null };
 /** Closes all open reports about a post or an account, applies the moderation actions, and notifies the user and the reporters. */
 export async function decideCase(context: Context, input: DecideInput): Promise<DecisionResult> {
   const { services } = context;
-  const by = await requireCurrentModerator(context);
+  const by = await requireDecisionMaker(context);
   const action = parseMeasures(input, services.clock.now());
   const seen = input.seen == null ? null : requireDecisionId(input.seen);
   const postId = input.postId == null ? null : parsePostId(input.postId);
@@ -83,7 +84,7 @@ export async function decideCase(context: Context, input: DecideInput): Promise<
       ...action,
       post: postId ? await findEvidence(services, postId) : undefined,
     });
-    await notifyReporters(services, reporterIds, action.measures);
+    await notifyReporters(services, reporterIds, reportOutcome(action.measures));
   }
   return toDecisionResult(context, reply, () => findLastDecision(services.database, account.id));
 }
@@ -100,7 +101,7 @@ async function describeRemoval(
 export async function decideAppeal(context: Context, input: DecideAppealInput): Promise<DecisionResult> {
   const { services } = context;
   const { granted } = input;
-  const by = await requireCurrentModerator(context);
+  const by = await requireDecisionMaker(context);
   const decisionId = requireDecisionId(input.decisionId);
   const words = parseModerationText(input.words);
   const appellant = await findAppellant(context, by, input);
@@ -112,12 +113,14 @@ export async function decideAppeal(context: Context, input: DecideAppealInput): 
   const removed = granted && (await findRemovalByDecision(services.database, id, decisionId, services.clock.now()));
   const restoration = removed && { restores: { postId: removed.id, ...(removed.channelId && { channelId: removed.channelId }) } };
   const reply = await sendCommand(context, { type: 'AnswerAppeal', decisionId, by, granted, words, ...restoration }, input.commandId, id);
-  if (reply.accepted && !reply.repeated)
+  if (reply.accepted && !reply.repeated) {
     await notifyUser(services, channel?.managerIds ?? id, {
       kind: granted ? 'APPEAL_GRANTED' : 'APPEAL_DECLINED',
       words,
       ...(channel && { channel: { name: channel.name, measures: [] } }),
     });
+    if (granted) await announceReversal(services, { userId: id, decisionId, by, kind: 'APPEAL_GRANTED' });
+  }
   // The earlier answer names a moderator, which the channel's own managers must not learn.
   return channel
     ? toResult(reply, 'decisionId')
@@ -142,7 +145,7 @@ async function findAppellant(
 
 /** Adds a note that only the staff can read. */
 export async function addStaffNote(context: Context, input: NoteInput): Promise<Result> {
-  const by = await requireCurrentModerator(context);
+  const by = await requireDecisionMaker(context);
   const words = requireModerationText(input.words);
   const account = await findAccountByHandle(context.services, input.handle);
   if (account === undefined) return fail('user-not-found', 'handle');

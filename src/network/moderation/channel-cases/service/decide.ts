@@ -11,8 +11,8 @@ import { findRole } from '../../../identity/roles/roles.ts';
 import { findUserId } from '../../../model/lookups.ts';
 import { fail, type Result, toResult } from '../../../model/result.ts';
 import type { ChannelRow } from '../../../model/values/channel.ts';
-import { requireCurrentModerator } from '../../cases/service/access.ts';
-import { type ChannelMeasure, channelMeasures, type DecisionId } from '../../decisions/events.ts';
+import { requireCurrentModerator, requireDecisionMaker } from '../../cases/service/access.ts';
+import { type ChannelMeasure, channelMeasures, type DecisionId, reportOutcome } from '../../decisions/events.ts';
 import { parseModerationText } from '../../../model/values/moderation-text.ts';
 import { notifyReporters, notifyUser } from '../../decisions/notify.ts';
 import { findDecision } from '../../record/queries.ts';
@@ -38,7 +38,7 @@ type Decision = Pick<DecideChannel, 'by' | 'measures' | 'rule' | 'words' | 'mana
  */
 export async function decideChannel(context: Context, input: DecideChannelInput): Promise<Result> {
   const { database } = context.services;
-  const by = await requireCurrentModerator(context);
+  const by = await requireDecisionMaker(context);
   const action = parseAction(input);
   const channel = await findAnyChannel(database, input.id);
   if (channel === undefined) return fail('channel-not-found', 'id');
@@ -74,7 +74,6 @@ export async function suspendChannel(context: Context, input: ChannelInput & { r
   const { channel } = (await findCurrentView(context, input.id)) ?? {};
   if (channel === undefined) return fail('channel-not-found', 'id');
   if (by && !suspended && !(await mayRestore(context, channel.id, by))) return fail('manages-channel', 'id');
-  // A decision needs a staff member.
   if (by) return send(context, channel, { by, measures: [suspended ? 'SUSPEND' : 'RESTORE'], rule: '', words: '' }, [], input);
   return sendToChannel(context, channel.id, { type: 'SuspendChannel', suspended, byOperator: true }, commandId);
 }
@@ -142,7 +141,7 @@ async function send(
   await notifyReporters(
     services,
     reports.map(({ reporterId }) => reporterId),
-    measures,
+    reportOutcome(measures),
   );
   return result;
 }
