@@ -3,17 +3,18 @@ import { batchShrinkFactor, idsPerSubscription, spareSubscriptionsMax, watchSubs
 
 interface Batch {
   readonly ids: readonly string[];
-  readonly stopped: AbortController;
+  readonly stop: () => void;
+  isRefused?: true;
 }
 
 /**
- * Spreads a changing set of ids over subscriptions, and returns the function that replaces the set. `subscribe` runs until its signal is
- * aborted. A subscription stays open while any of its ids is wanted, so a list that grows does not load its earlier posts again.
+ * Spreads a changing set of ids over subscriptions, and returns the function that replaces the set. `subscribe` returns a function that
+ * unsubscribes. A subscription stays open while any of its ids is wanted, so a list that grows does not load its earlier posts again.
  * Only the server knows what an id costs, so batches shrink until it accepts them.
  */
 export function batchIds(
-  subscribe: (ids: readonly string[], signal: AbortSignal) => Promise<void>,
-  fail: (error: unknown) => void,
+  subscribe: (ids: readonly string[], onError: (error: unknown) => void) => () => void,
+  fail?: (error: unknown) => void,
 ): (ids: Iterable<string>) => void {
   let batches: Batch[] = [];
   let wanted = new Set<string>();
@@ -22,29 +23,30 @@ export function batchIds(
 
   function arrange(): void {
     const needed = Math.ceil(wanted.size / size);
-    if (needed > watchSubscriptionsMax) return fail(tooCostly(wanted.size, refusal));
+    if (needed > watchSubscriptionsMax) return fail?.(tooCostly(wanted.size, refusal));
     const before = batches;
-    batches = before.filter(({ ids, stopped }) => !stopped.signal.aborted && ids.some((id) => wanted.has(id)));
+    batches = before.filter(({ ids, isRefused }) => !isRefused && ids.some((id) => wanted.has(id)));
     const covered = new Set(batches.flatMap((batch) => batch.ids));
     let missing = [...wanted].filter((id) => !covered.has(id));
     if (batches.length + Math.ceil(missing.length / size) > Math.min(needed + spareSubscriptionsMax, watchSubscriptionsMax))
       [batches, missing] = [[], [...wanted]];
     // A socket without subscriptions is closed, and it has no room for both the old and the new ones. So one starts before they stop.
     if (missing.length > 0) start(missing.splice(0, size));
-    for (const batch of before) if (!batches.includes(batch)) batch.stopped.abort();
+    for (const batch of before) if (!batches.includes(batch)) batch.stop();
     while (missing.length > 0) start(missing.splice(0, size));
   }
 
   function start(ids: readonly string[]): void {
-    const stopped = new AbortController();
-    batches.push({ ids, stopped });
-    subscribe(ids, stopped.signal).catch((error: unknown) => {
-      if (!hasCode(error, 'QUERY_TOO_COMPLEX') || ids.length === 1) return fail(error);
+    const batch: Batch = { ids, stop: subscribe(ids, onError) };
+    batches.push(batch);
+
+    function onError(error: unknown): void {
+      if (!hasCode(error, 'QUERY_TOO_COMPLEX') || ids.length === 1) return fail?.(error);
       size = Math.min(size, Math.floor(ids.length * batchShrinkFactor));
       refusal = error;
-      stopped.abort();
+      batch.isRefused = true;
       arrange();
-    });
+    }
   }
 
   return (ids) => {

@@ -21,10 +21,12 @@ export function watchPosts<Data>(
     return new Promise<void>((resolve, reject) => {
       if (subscriber.signal?.aborted) return resolve();
       onAbort([subscriber.signal], () => resolve());
-      replaceIds = batchIds((ids, signal) => {
+      replaceIds = batchIds((ids, onError) => {
+        const stopped = new AbortController();
         // A subscription begins with the current state, so a reset needs no query.
-        const own = { ...subscriber, signal, onReset: () => undefined };
-        return runSubscription(context, start, { query, variables: { ...variables, ids } }, own);
+        const own = { ...subscriber, signal: stopped.signal, onReset: () => undefined };
+        runSubscription(context, start, { query, variables: { ...variables, ids } }, own).catch(onError);
+        return () => stopped.abort();
       }, reject);
       replaceIds(variables.ids);
     }).finally(() => {
