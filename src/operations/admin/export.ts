@@ -20,7 +20,7 @@ export const exportOperation = defineOperation(
     const store = node.media && storeAt(node.media, node.clock, context);
     const numericIds = await readNumericIds(node.log);
     const { id: logId, namespace } = node.log;
-    const ports = { database, logId, namespace, numericIds, about: createAbout(node), features, store, publicUrl };
+    const ports = { database, logId, evidenceLog: node.log, namespace, numericIds, about: createAbout(node), features, store, publicUrl };
     const archive = await exportAccount({ ...ports, isClosedSite: await readIsClosedSite(node) }, userIdOf(handle, namespace));
     if (archive === undefined)
       throw new OperationFailed('USER_NOT_FOUND', `there is no user "${handle}": run "starling user list" to see all users`);

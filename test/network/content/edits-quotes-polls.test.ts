@@ -238,7 +238,7 @@ test('a vote committed after the end time does not count, even if the gateway ac
   expect(await read(bob, { id: postId }, 'poll { ended voterCount }')).toEqual({ poll: { ended: true, voterCount: 0 } });
 });
 
-test('polls and quotes survive an export and import', async () => {
+test('polls and quotes survive an export and import, and the export has the earlier versions of a post', async () => {
   const post = await dan.post('tea?', { poll: { options: ['yes', 'no'], seconds: 600 } });
   await vote(dan, post, '[1]');
   await edit(await dan.post('do vot', { quote: post.id }), 'text: "do vote"', dan);
@@ -249,6 +249,8 @@ test('polls and quotes survive an export and import', async () => {
   extractZip(file, join(folder, 'dan'));
   expect(JSON.parse(readFileSync(join(folder, 'dan/votes.json'), 'utf8')).orderedItems).toMatchObject([{ choices: ['no'] }]);
   expect(readFileSync(posts, 'utf8')).toContain('"updated"');
+  const [earlier] = JSON.parse(readFileSync(join(folder, 'dan/earlier_versions.json'), 'utf8')).orderedItems;
+  expect([earlier.text, readFileSync(posts, 'utf8')]).toEqual(['do vot', expect.stringContaining(earlier.post)]);
   await system.runOperation({ job: 'import', arguments: { posts, author: 'eve' } }, context);
   expect((await postsOn(ada, 'eve', 'text quote { post { author { handle } poll { options { voteCount } } } }')).slice(-1)).toEqual([
     { text: 'do vote', quote: { post: { author: { handle: 'eve' }, poll: { options: [{ voteCount: 0 }, { voteCount: 1 }] } } } },

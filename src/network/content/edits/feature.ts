@@ -13,7 +13,7 @@ export const editsFeature: Feature<'edits'> = {
   errors: editErrors,
   tables: [postEdits],
   resolvers: () => import('./resolvers.ts'),
-  export: { noneBecause: 'posts are exported in their latest version' },
+  export: () => import('./export.ts'),
 };
 
 declare module '../../model/feature.ts' {

@@ -1,7 +1,7 @@
 import type { Context } from '../../model/context.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import { writtenAt, type PostRow } from '../../model/rows/post-row.ts';
-import { readVersions, withPolls, type Version } from './versions.ts';
+import { readVersions, sinceCorrection, withPolls, type Version } from './versions.ts';
 import { isInBaseAudience } from '../../visibility/sql.ts';
 
 /** Returns up to `count` of the versions that the viewer may read, newest first. The viewer must be allowed to see the post. */
@@ -11,9 +11,7 @@ export async function readHistory(post: PostRow, count: number, context: Context
   const readable = Math.min(count, await countReadableVersions(post, context));
   // A version's poll may come from any earlier one.
   const versions = withPolls(await readVersions(context.services, post.id, post.poll ? null : readable)).slice(0, readable);
-  // What an author removed in a product without an edit history must not reappear here.
-  const original = versions.findIndex(({ isCorrection }) => isCorrection);
-  return original < 0 ? versions : [...versions.slice(0, original), { ...versions[original]!, createdAt: writtenAt(post) }];
+  return sinceCorrection(versions, writtenAt(post));
 }
 
 /** If a post was edited before it was imported, only its last version is known. */

@@ -53,6 +53,12 @@ export function withPolls(versions: readonly Version[]): Version[] {
   });
 }
 
+/** What an author removed in a product without an edit history must not reappear here. `versions` are ordered newest first. */
+export function sinceCorrection(versions: readonly Version[], writtenAt: number): Version[] {
+  const original = versions.findIndex(({ isCorrection }) => isCorrection);
+  return original < 0 ? [...versions] : [...versions.slice(0, original), { ...versions[original]!, createdAt: writtenAt }];
+}
+
 /** A version as it is displayed. */
 export interface PostVersion extends Omit<Version, 'sensitive' | 'media'> {
   readonly sensitive: boolean;

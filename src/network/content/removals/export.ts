@@ -1,14 +1,14 @@
 import type { ExportSource, ExportedFile } from '../../model/export/exporter.ts';
 import { type Removal, removedPostTime, selectRemovals } from './queries.ts';
 import { decodeData } from '../../model/values/data.ts';
-import { readBatches } from '../../model/export/batches.ts';
+import { hasRows, readBatches } from '../../model/export/batches.ts';
 import { toCollectionFile } from '../../model/export/activity-streams.ts';
 import { toIsoTime } from '../../../platform/iso-time.ts';
 
 /** No importer reads this file, because it would publish the posts again. */
 export async function* files(source: ExportSource): AsyncGenerator<ExportedFile> {
   const own = `${selectRemovals('null::bigint')} where removal.author_id = $1`;
-  if ((await source.database.query({ text: `${own} limit 1`, values: [source.user.id] })).length === 0) return;
+  if (!(await hasRows(source, own))) return;
   yield toCollectionFile('removed_posts.json', readBatches<Removal>(source, own), (post) => ({
     published: toIsoTime(removedPostTime(post)),
     text: post.text,

@@ -21,7 +21,7 @@ export interface Archive {
 
 interface ExportPorts
   extends
-    Pick<ExportSource, 'database' | 'logId' | 'namespace' | 'numericIds' | 'store' | 'publicUrl' | 'isClosedSite'>,
+    Pick<ExportSource, 'database' | 'logId' | 'evidenceLog' | 'namespace' | 'numericIds' | 'store' | 'publicUrl' | 'isClosedSite'>,
     Pick<NetworkServices, 'about'> {
   readonly features: readonly FeatureParts[];
 }
@@ -60,10 +60,11 @@ export function createOwnExport(
     if ((await running.take(viewerId)) !== 'taken') throw apiError('RATE_LIMITED', serverMessage('error.exportInProgress'));
     void ended.then(() => running.free(viewerId));
     await waitForLogTail(services);
-    const { database, logId, namespace, numericIds, about, images } = services;
+    const { database, logId, evidenceLog, namespace, numericIds, about, images } = services;
     const ports = {
       database,
       logId,
+      evidenceLog,
       namespace,
       numericIds,
       about,

@@ -20,3 +20,7 @@ export async function* toLines<Row>(batches: AsyncIterable<Row[]>, toLine: (row:
   if (header !== undefined) yield `${header}\n`;
   for await (const rows of batches) yield rows.map((row) => `${toLine(row)}\n`).join('');
 }
+
+export async function hasRows({ database, user }: ExportSource, select: string): Promise<boolean> {
+  return (await database.query({ text: `${select} limit 1`, values: [user.id] })).length > 0;
+}

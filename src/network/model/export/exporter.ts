@@ -6,6 +6,7 @@ import type { LogId } from '../../../events/ids.ts';
 import type { Image } from '../values/image.ts';
 import type { UserRow } from '../rows/user-row.ts';
 import type { NumericIds } from '../../../events/numeric-ids.ts';
+import type { EvidenceServices } from '../read-event.ts';
 
 /** The interface of a feature's `export.ts`, which adds data to a user's archive. Never export credentials. */
 export interface Exporter {
@@ -29,6 +30,7 @@ export interface ExportSource {
   readonly user: UserRow;
   readonly database: Database;
   readonly logId: LogId;
+  readonly evidenceLog: EvidenceServices['evidenceLog'];
   readonly namespace: string;
   readonly numericIds: NumericIds;
   readonly store: MediaStore | undefined;

@@ -32,7 +32,7 @@ export const accountStatusFeature: Feature = {
     ],
   },
   resolvers: () => import('./resolvers.ts'),
-  export: { noneBecause: "it is the staff's record" },
+  export: () => import('./export.ts'),
 };
 
 declare module '../../model/context.ts' {

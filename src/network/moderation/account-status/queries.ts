@@ -47,12 +47,15 @@ export async function advanceReadMarker(db: Queryable, userId: UserId, choice: C
   });
 }
 
+export const selectOwnReports = (choice: ChannelChoice): string =>
+  `select reports.id, reports.place, reported_at::float8 as at, user_id as "userId", coalesce(handle, '') as handle, reason,
+      case when reversal.place is null then outcome else 'REVERSED' end as outcome
+    from ${live}.reports left join ${live}.users on users.id = user_id, lateral (select ${reversalPlace} as place offset 0) reversal
+    where ${isOwnReport(choice)}`;
+
 export function readOwnReports(db: Queryable, userId: UserId, choice: ChannelChoice): Promise<OwnReport[]> {
   return db.query({
-    text: `select reports.id, reports.place, reported_at::float8 as at, user_id as "userId", coalesce(handle, '') as handle, reason,
-        case when reversal.place is null then outcome else 'REVERSED' end as outcome
-      from ${live}.reports left join ${live}.users on users.id = user_id, lateral (select ${reversalPlace} as place offset 0) reversal
-      where ${isOwnReport(choice)} order by coalesce(reversal.place, closed_place, reports.place) desc limit ${limits.pageSizeMax}`,
+    text: `${selectOwnReports(choice)} order by coalesce(reversal.place, closed_place, reports.place) desc limit ${limits.pageSizeMax}`,
     values: [userId],
   });
 }

@@ -10,7 +10,7 @@ export const reportsFeature: Feature<'reports'> = {
   commands: [reportCommands],
   tables: [reports],
   resolvers: () => import('./resolvers.ts'),
-  export: { noneBecause: "it is the staff's record" },
+  export: { noneBecause: 'the account status exports the reports that the user filed' },
 };
 
 declare module '../../model/feature.ts' {

@@ -1,4 +1,6 @@
+import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { extractZip } from '../../../support/zip.ts';
 import { download } from '../../../support/images.ts';
 import { quietOperation, type Member } from '../../../support/moderated-site.ts';
 import { ensureUser, gqlAs, serverKey } from '../../../support/server-api.ts';
@@ -442,4 +444,18 @@ test('a server key has the rank of a moderator, and lends it to no user for whom
   expect(await server.act('decide', `handle: "${user.handle}" seen: "${lastDecision}" measures: [RESTORE]`)).toBe('suspended-by-operator');
   await ensureUser(site.system.urls[0], 'ordinary');
   expect((await gqlAs(site.system.urls[0], 'ordinary', '{ moderation { waiting } }')).errors[0]?.extensions?.code).toBe('FORBIDDEN');
+});
+
+test('an export has the reports and appeals that the user filed, but not the reports about them', async () => {
+  const [user, other] = await Promise.all([join(), join()]);
+  await user.act('report', `handle: "${other.handle}" reason: "Rude"`);
+  await other.act('report', `handle: "${user.handle}" reason: "Rude too"`);
+  await decide(site.mod, user, 'WARN');
+  await appeal(user, false);
+  const { path } = site.system.node.directory;
+  await site.system.runOperation({ job: 'export-user', arguments: { handle: user.handle, file: `${path}/filed.zip` } }, quietOperation);
+  extractZip(`${path}/filed.zip`, `${path}/filed`);
+  const itemsOf = (name: string) => JSON.parse(readFileSync(`${path}/filed/${name}`, 'utf8')).orderedItems;
+  expect(itemsOf('reports.json')).toEqual([{ published: expect.any(String), account: other.handle, reason: 'Rude', outcome: 'OPEN' }]);
+  expect(itemsOf('appeals.json')).toMatchObject([{ text: 'A mistake' }]);
 });
