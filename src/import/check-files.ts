@@ -28,6 +28,8 @@ import { readConventions } from './columns/conventions.ts';
 export interface ImportFiles {
   /** Absolute paths. */
   readonly follows?: string | undefined;
+  /** It is known that a list of addresses in `follows` is no list of blocks. */
+  readonly listsFollows?: boolean | undefined;
   readonly posts?: string | undefined;
   readonly postsFormat?: PostsFormat | undefined;
   /** The author of the posts, if the file names none or uses a handle from another network. */
@@ -90,7 +92,8 @@ export async function checkFiles(files: ImportFiles, context: CheckContext): Pro
   const chosenValues = new ChosenValues(files.keepValues, files.skipValues);
   const reading = { ...createReadContext(context), ignoreColumns: files.ignoreColumns, chosenValues };
   const skippedRows = createSkippedRows();
-  const followingFile = files.follows === undefined ? undefined : await findFollowingFile(files.follows, context.signal);
+  const followingFile =
+    files.follows === undefined ? undefined : await findFollowingFile(files.follows, context.signal, files.listsFollows);
   const follows =
     files.follows === undefined || followingFile
       ? undefined

@@ -1,5 +1,5 @@
 import { parseBoolean } from './cells.ts';
-import { readListTable, type CsvParser, type ListFormat, type ListTable } from './list-table.ts';
+import { readListTable, type CsvParser, type ListFormat, type ListRow, type ListTable } from './list-table.ts';
 
 export interface ListedAccount {
   /** It may be invalid. */
@@ -13,8 +13,8 @@ export interface AccountList extends Pick<ListTable, 'unusedColumns' | 'unclear'
   readonly accounts: readonly ListedAccount[];
   /** The addresses in the rows that are marked as private or deleted. */
   readonly excluded: readonly string[];
-  /** What the header reveals. Lists of blocks have none. */
-  readonly kind: 'follows' | 'mutes' | 'accounts' | undefined;
+  /** What the header reveals. `plain` is a list without one, such as every export of blocks. Undefined for a file of another format. */
+  readonly kind: 'follows' | 'mutes' | 'accounts' | 'plain' | undefined;
 }
 
 export const addressPattern = /^@?([^\s@,;"]+)@([^\s@,;"]+)$/;
@@ -41,11 +41,21 @@ export function readAccountList(text: string, csv: CsvParser): AccountList {
   const isHonored = (name: string) => /^hide.?notifications$/i.test(name);
   const showsNotifications = rows.some(({ cell }) => parseBoolean(cell('hidenotifications')) === false);
   const ignored = [...unusedColumns.filter((name) => !isHonored(name)), ...(showsNotifications ? ['Hide notifications'] : [])];
-  return { accounts, excluded, kind: kindOf(header), unusedColumns: ignored, unclear };
+  return { accounts, excluded, kind: kindOf(header, rows[0]), unusedColumns: ignored, unclear };
 }
 
-function kindOf(header: readonly string[]): AccountList['kind'] {
+function kindOf(header: readonly string[], first: ListRow | undefined): AccountList['kind'] {
+  // A second address would make the row a pair of users.
+  if (header.length === 0)
+    return first && addressPattern.test(first.cell('accountaddress')) && !/.@.+@/.test(first.text) ? 'plain' : undefined;
   // With a column of followers, it is a table of many people's follows.
-  if (header.length === 0 || header.some((name) => /^follower(?:id|handle|name|number)?$/.test(name))) return undefined;
+  if (header.some((name) => /^follower(?:id|handle|name|number)?$/.test(name))) return undefined;
   return header.includes('hidenotifications') ? 'mutes' : header.includes('showboosts') ? 'follows' : 'accounts';
+}
+
+/** An unfamiliar name gets no guess, because following a list of blocked accounts would notify them all. */
+export function guessListKind(fileName: string): 'FOLLOWS' | 'BLOCKS' | 'MUTES' | undefined {
+  if (/block/i.test(fileName)) return 'BLOCKS';
+  if (/mute/i.test(fileName)) return 'MUTES';
+  return /following/i.test(fileName) ? 'FOLLOWS' : undefined;
 }

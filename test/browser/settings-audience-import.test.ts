@@ -74,6 +74,15 @@ describe.skipIf((await findBrowser()) === undefined)('settings, audience and imp
     await press(t('import.start'));
     await window.getByText(t('error.importUnrecognized')).waitFor();
 
+    await choose('people.csv', Buffer.from('nobody@social.example\n'));
+    await window.getByLabel(t('import.server')).fill('socail.example');
+    expect(await window.getByLabel(t('import.listsFollows')).isChecked()).toBe(false);
+    await window.getByLabel(t('import.listsFollows')).check();
+    await press(t('import.start'));
+    await window.getByText(t('import.unmatchedServer', { server: 'socail.example' })).waitFor();
+    await window.getByText('nobody@social.example').waitFor();
+    await inspect('import-skipped');
+
     await choose('twitter.zip', await zipped({ 'data/tweets.js': twitterFile(tweet(1, 'Hello'), tweet(2, 'RT @x: y')) }));
     await window.getByRole('radio', { name: t('import.public') }).check();
     await inspect('import-form');

@@ -24,7 +24,6 @@ const newFields: Readonly<Record<string, Command>> = {
   'RemovePost.notifies': { type: 'RemovePost', postId: 'p' as PostId, authority: 'SERVER', byOperator: true, notifies: true },
   'SetChannelRole.notifiesOfPromotion': {
     type: 'SetChannelRole',
-    by: null,
     userId: ann,
     role: 'MANAGER',
     absent: [],

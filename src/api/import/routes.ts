@@ -11,7 +11,7 @@ import type { ImportRow } from '../../network/integration/import/table.ts';
 import { createNetworkContext } from '../context.ts';
 import { requireScope } from '../../network/identity/external-users/scopes.ts';
 
-type WithOptions = { Querystring: { visibility?: unknown; server?: unknown; bytes?: unknown } };
+type WithOptions = { Querystring: { visibility?: unknown; server?: unknown; kind?: unknown; bytes?: unknown } };
 
 const rawBodyRequired = 'Send the file itself as the request body, with "Content-Type: application/octet-stream".';
 

@@ -179,6 +179,8 @@ export const apiLimits = {
   ownImportUploadsAtOnceMax: 200,
   /** Imports that a member can start per day. */
   ownImportsPerDayMax: 20,
+  /** Skipped accounts that the report of a member's import names. */
+  ownImportNamedAccountsMax: 500,
   /** Posts that a member can import per day, as a multiple of their hourly rate limit for posts. */
   ownImportPostsFactor: 500,
   /** Text that counts as one post toward the daily import limit. A longer post counts several times. */

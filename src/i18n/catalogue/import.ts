@@ -105,6 +105,22 @@ export const importTexts = {
     ja: 'そのサーバーの各アカウントと同じユーザー名のメンバーをフォローします。',
     ar: 'لكل حساب على ذلك الخادم، ستتابع هنا العضو الذي يحمل اسم المستخدم نفسه.',
   },
+  'import.listsFollows': {
+    en: 'I want to follow the accounts in this file. It is not a list of blocked or muted accounts.',
+    de: 'Ich möchte den Konten in dieser Datei folgen. Sie ist keine Liste blockierter oder stummgeschalteter Konten.',
+    es: 'Quiero seguir las cuentas de este archivo. No es una lista de cuentas bloqueadas ni silenciadas.',
+    fr: 'Je veux suivre les comptes de ce fichier. Ce n’est pas une liste de comptes bloqués ou mis en sourdine.',
+    ja: 'このファイルのアカウントをフォローします。ブロックやミュートの一覧ではありません。',
+    ar: 'أريد متابعة الحسابات في هذا الملف. إنه ليس قائمة حسابات محظورة أو مكتومة.',
+  },
+  'import.unmatchedServer': {
+    en: 'None of the accounts in this file is on {server}. Check the name of your previous server, and import the file again.',
+    de: 'Keines der Konten in dieser Datei liegt auf {server}. Prüfe den Namen deines bisherigen Servers und importiere die Datei erneut.',
+    es: 'Ninguna cuenta de este archivo está en {server}. Comprueba el nombre de tu servidor anterior y vuelve a importar el archivo.',
+    fr: 'Aucun compte de ce fichier n’est sur {server}. Vérifie le nom de ton ancien serveur, puis importe à nouveau le fichier.',
+    ja: 'このファイルに {server} のアカウントはありません。以前のサーバーの名前を確認して、もう一度インポートしてください。',
+    ar: 'لا يوجد أي من حسابات هذا الملف على {server}. تحقق من اسم خادمك السابق ثم استورد الملف مجددًا.',
+  },
   'import.start': {
     en: 'Start import',
     de: 'Import starten',

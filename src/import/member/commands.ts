@@ -12,8 +12,16 @@ import { hasCode } from '../../gateway/errors.ts';
 import { decider } from '../../network/commands.ts';
 import type { ImportPost } from '../../network/content/posts/commands.ts';
 import type { Context } from '../../network/model/context.ts';
+import { live } from '../../network/model/sql/live-schema.ts';
 import type { PostId } from '../../network/model/values/post-id.ts';
-import { addCount, type ImportedKind, ImportStopped, type ImportTask, type SkipReason } from '../../network/integration/import/importer.ts';
+import {
+  addCount,
+  addSkippedAccounts,
+  type ImportedKind,
+  ImportStopped,
+  type ImportTask,
+  type SkipReason,
+} from '../../network/integration/import/importer.ts';
 import { isBlocked, isInactive } from '../../network/visibility/accounts-sql.ts';
 import type { Throttle } from '../../platform/throttle.ts';
 import { applyOnce } from '../sending/apply-once.ts';
@@ -33,7 +41,7 @@ const allowed: { readonly [Type in Command['type']]?: ImportedKind } = {
   ChangeLock: 'settings',
   UpdateProfile: 'settings',
   ChangeFaces: 'settings',
-  SetFollowOptions: 'settings',
+  SetFollowOptions: 'follows',
   FollowTag: 'settings',
   MuteWord: 'settings',
   CreateFilter: 'settings',
@@ -92,9 +100,10 @@ export class MemberCommands {
     if (command === undefined) return 'invalid';
     if (command.type === 'ImportPost') return this.#screenPost(context, command);
     if (command.type !== 'FollowUser') return command;
-    const text = `select where ${isBlocked('$1::uuid', '$2::uuid')}`;
-    const blocks = await context.services.database.query({ text, values: [viewerOf(context), command.followeeId] });
-    return blocks.length > 0 ? 'accounts' : command;
+    const text = `select handle from ${live}.users where id = $2 and ${isBlocked('$1::uuid', '$2::uuid')}`;
+    const [blocked] = await context.services.database.query<{ handle: string }>({ text, values: [viewerOf(context), command.followeeId] });
+    if (blocked) addSkippedAccounts(this.#task.report, [blocked.handle]);
+    return blocked ? 'accounts' : command;
   }
 
   async #screenPost(
@@ -139,7 +148,8 @@ export class MemberCommands {
       if (reply.rejection !== 'command-id-reused') this.#skip(command, reply.rejection === 'too-fast' ? 'rateLimited' : 'other');
     } else if (reply.outcome === 'accepted' && !reply.repeated) {
       if (command.type === 'ChangeLock') report.madePrivate = true;
-      else addCount(report.imported, allowed[command.type]!);
+      // The options are part of their follow.
+      else if (command.type !== 'SetFollowOptions') addCount(report.imported, allowed[command.type]!);
       if (command.type === 'ImportPost') addCount(report.imported, 'images', command.details?.media?.length ?? 0);
     } else if (reply.outcome === 'accepted' && command.type === 'FollowUser') addCount(report.skipped, 'existing');
     return reply;

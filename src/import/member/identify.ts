@@ -20,17 +20,19 @@ const beginningBytes = 4_096;
  * @throws {ImportStopped}
  */
 export async function identifyUpload(
-  { path, server, host, followersOnly, wasPublic }: ReaderInput,
+  { path, server, host, followersOnly, wasPublic, listsFollows }: ReaderInput,
   signal: AbortSignal,
 ): Promise<ImportFiles> {
   const root = await openFolder(path, signal);
   if (root === undefined) {
     const bytes = await buffer(createReadStream(path, { end: limits.ownImportListBytesMax }));
     const beginning = new TextDecoder(encodingOf(bytes)).decode(bytes.subarray(0, beginningBytes));
-    if (readAccountList(beginning, csvParser).kind !== 'follows') throw new ImportStopped('unrecognized');
+    const { kind } = readAccountList(beginning, csvParser);
+    if (kind === undefined || kind === 'mutes') throw new ImportStopped('unrecognized');
+    if (kind === 'plain' && !listsFollows) throw new ImportStopped('ambiguous-list');
     if (bytes.length > limits.ownImportListBytesMax) throw new ImportStopped('too-complex');
     if (decodeFile(bytes) === undefined) throw new ImportStopped('encoding');
-    return { follows: path, server: server ?? host };
+    return { follows: path, listsFollows: true, server: server ?? host };
   }
   const [archive, ...others] = await findArchives(root, signal).catch(() => []);
   if (!archive || others.length > 0 || !(archive.folder.file('outbox.json') ?? hasTweets(archive.folder)))

@@ -11,11 +11,12 @@ import { checkFiles } from '../check-files.ts';
 import type { ImportContext } from '../context.ts';
 import type { ImageUploader } from '../images/intake.ts';
 import { importCheckedFiles } from '../import-network.ts';
+import { type Skipped, skippedItem } from '../skipped.ts';
 import type { InputFile } from '../text/input-file.ts';
 import { identifyUpload } from './identify.ts';
 import type { GatewayCalls, ImageResult, ReaderInput, ReaderResult } from './protocol.ts';
 import { restrictPosts } from './restrict-posts.ts';
-import { describeIgnored, skipReasonOf } from './skip-reasons.ts';
+import { describeIgnored, nameAccounts, skipReasonOf } from './skip-reasons.ts';
 import { RemoteAccounts } from '../personal/remote-accounts.ts';
 
 /** Commands per message. The gateway handles each message in one turn of its event loop. */
@@ -41,6 +42,7 @@ export async function importUpload(
   // The gateway stops an import by killing this process.
   const { signal } = new AbortController();
   const database = { query: gateway.query } as Queryable;
+  let skippedItems: readonly Skipped[] = [];
   const context = {
     commands: gateway,
     clock: systemClock,
@@ -50,6 +52,7 @@ export async function importUpload(
     readModels: () => gateway.waitForReadModels().then(() => database),
     readPostTimes: () => gateway.readPostTimes(),
     openUploader: async () => (input.hasMediaStore ? createUploader(gateway, `${input.path}.image`) : undefined),
+    writeReport: async (items) => void (skippedItems = items),
     report: ({ phase, done, total }) => phases[phase] && onProgress({ phase: phases[phase], done, total }),
   } satisfies ImportContext;
 
@@ -64,15 +67,23 @@ export async function importUpload(
     skipsUnclear: true,
   });
   const skipped: ImportReport['skipped'] = {};
+  const refused: Skipped[] = [];
   for (const list of remoteAccounts?.batches() ?? [])
-    if (!(await gateway.importAccountList(list))) addCount(skipped, 'accounts', list.accounts.length);
+    if (!(await gateway.importAccountList(list))) refused.push(...list.accounts.map(({ address }) => skippedItem('follows', address)));
   const posts = files.posts?.format === 'archive' ? restrictPosts(files.posts, input, systemClock.now(), skipped) : undefined;
   const { leftOut, repeated } = await importCheckedFiles({ ...files, posts, newcomers: [] }, request, context);
   addCount(skipped, 'existing', repeated);
-  for (const { what, count } of leftOut) addCount(skipped, skipReasonOf(what), count);
+  for (const { what, count } of [...refused, ...leftOut]) addCount(skipped, skipReasonOf(what), count);
   const narrowed = posts?.posts.filter(({ isNarrowed }) => isNarrowed).length;
   const ignored = describeIgnored(files.ignored);
-  return { skipped, ...(narrowed && { narrowed }), ...(ignored.length > 0 && { ignored }) };
+  const matchesNobody = posts === undefined && files.following?.handles.length === 0 && leftOut.length > 0;
+  return {
+    skipped,
+    skippedAccounts: nameAccounts([...refused, ...skippedItems]),
+    ...(narrowed && { narrowed }),
+    ...(ignored.length > 0 && { ignored }),
+    ...(matchesNobody && input.server && { unmatchedServer: input.server }),
+  };
 }
 
 /** The importer handles one image at a time, so one file is enough to pass them to the gateway. */

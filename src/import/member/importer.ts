@@ -6,7 +6,13 @@ import { viewerOf } from '../../gateway/context.ts';
 import { MediaError } from '../../media/image.ts';
 import { watchThrottle } from '../../meters/watch-throttle.ts';
 import { loadOrWait } from '../../network/model/read-your-writes.ts';
-import { addCount, ImportStopped, type ImportTask, type SkipReason } from '../../network/integration/import/importer.ts';
+import {
+  addCount,
+  addSkippedAccounts,
+  ImportStopped,
+  type ImportTask,
+  type SkipReason,
+} from '../../network/integration/import/importer.ts';
 import type { Throttle } from '../../platform/throttle.ts';
 import { type ImageUploader, openUploader } from '../images/intake.ts';
 import { readPostTimes } from '../personal/own-posts.ts';
@@ -30,7 +36,7 @@ export async function importAsMember(
   ports: Ports,
   config: Pick<Config, 'media' | 'ffmpeg' | 'storageQuotaMb'>,
 ): Promise<void> {
-  const { context, path, followersOnly, wasPublic, server, report } = task;
+  const { context, path, followersOnly, wasPublic, server, listsFollows, report } = task;
   const user = await loadOrWait(context, context.loaders.users, viewerOf(context));
   if (user === null) throw new ImportStopped('account-inactive');
   const member = { handle: user.handle, joinedAt: user.createdAt };
@@ -45,12 +51,17 @@ export async function importAsMember(
   let uploader: ImageUploader | undefined;
   try {
     uploader = await openUploader(ports, config, task.signal, config.storageQuotaMb);
-    const { skipped, ...notices } = await runReader(
-      { path, followersOnly, wasPublic, server, ...member, ...site },
+    const {
+      skipped,
+      skippedAccounts = [],
+      ...notices
+    } = await runReader(
+      { path, followersOnly, wasPublic, server, listsFollows, ...member, ...site },
       createCalls(task, ports.log, throttle, uploader),
       task,
     );
     Object.assign(report, notices);
+    addSkippedAccounts(report, skippedAccounts);
     for (const [reason, count] of Object.entries(skipped)) addCount(report.skipped, reason as SkipReason, count);
     await waitForReadModels(task);
   } finally {

@@ -38,7 +38,7 @@ export interface GatewayCalls extends Pick<CommandClient, 'sendAll'>, Pick<Query
 }
 
 /** What the reader found out without asking the gateway. */
-export type ReaderResult = Pick<ImportReport, 'skipped' | 'narrowed' | 'ignored'>;
+export type ReaderResult = Pick<ImportReport, 'skipped' | 'narrowed' | 'ignored' | 'skippedAccounts' | 'unmatchedServer'>;
 
 export type ToReader = { readonly input: ReaderInput } | { readonly id: number; readonly result: unknown };
 

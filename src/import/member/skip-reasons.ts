@@ -1,5 +1,6 @@
 import type { SkipReason } from '../../network/integration/import/importer.ts';
 import type { Ignored } from '../columns/ignored.ts';
+import type { Skipped } from '../skipped.ts';
 
 const patterns: readonly (readonly [SkipReason, RegExp])[] = [
   ['reactions', /^(?:reposts|likes)/],
@@ -13,6 +14,12 @@ const patterns: readonly (readonly [SkipReason, RegExp])[] = [
 /** Groups the importer's many reasons (`Skipped.what`), which address operators, into the few that members see in their language. */
 export function skipReasonOf(what: string): SkipReason {
   return patterns.find(([, pattern]) => pattern.test(what))?.[0] ?? 'other';
+}
+
+/** The usernames and addresses of the skipped accounts. An item may begin with the title of a list, which the report must not store. */
+export function nameAccounts(leftOut: readonly Skipped[]): string[] {
+  const items = leftOut.flatMap(({ what, item }) => (item !== undefined && skipReasonOf(what) === 'accounts' ? item : []));
+  return items.flatMap((item) => /(?:^| )@?([\p{L}\p{N}_.-]{1,100}(?:@[\p{L}\p{N}.:-]{1,253})?)$/u.exec(item)?.[1] ?? []);
 }
 
 const ignoredNamesMax = 100;

@@ -29,7 +29,7 @@ export function skippedAddress(kind: string, server: string | undefined, address
   return skippedItem(`${kind} ${reason}`, address);
 }
 
-/** Undefined unless the file has Mastodon's header. */
+/** Undefined unless the file is a list of addresses. */
 export async function findListKind(file: InputFile): Promise<AccountList['kind']> {
   return readAccountList(await readBeginning(file), csvParser).kind;
 }

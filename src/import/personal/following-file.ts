@@ -1,5 +1,6 @@
 import { basename } from 'node:path';
 import type { Handle } from '../../platform/handle.ts';
+import { guessListKind, type AccountList } from '../../text/account-list.ts';
 import { parseUrl } from '../../text/parse-url.ts';
 import { asString } from '../archive/archived-post.ts';
 import { type ReadContext, readObject } from '../archive/reading.ts';
@@ -32,13 +33,12 @@ export interface Following {
  * Finds `following_accounts.csv` from its own path or its archive's. Returns undefined for a table of followers and followees.
  * @throws {ImportFileError}
  */
-export async function findFollowingFile(path: string, signal: AbortSignal): Promise<FollowingFile | undefined> {
+export async function findFollowingFile(path: string, signal: AbortSignal, listsFollows = false): Promise<FollowingFile | undefined> {
   const root = await openFolder(path, signal);
   if (root === undefined) {
     const kind = await findListKind(path);
     if (kind === undefined) return undefined;
-    if (kind === 'mutes' || /^(?:muted|blocked)_accounts|^followers\./.test(basename(path)))
-      throw new ImportFileError(path, undefined, 'does not list followed accounts: name following_accounts.csv instead');
+    if (!listsFollows) requireFollows(path, kind);
     return { file: path, folder: await parentFolder(path) };
   }
   const [archive, ...others] = await findArchives(root, signal);
@@ -47,6 +47,21 @@ export async function findFollowingFile(path: string, signal: AbortSignal): Prom
   if (file !== undefined) return { file, folder: archive!.folder };
   const advice = 'Mastodon offers that file as a separate download. If this is a workbook, save the sheet as "CSV UTF-8"';
   throw new ImportFileError(path, undefined, `contains no following_accounts.csv: ${advice}`);
+}
+
+/** Following the accounts in a list of blocks would notify them all, so the header or the name must show that it is none. */
+function requireFollows(path: string, kind: AccountList['kind']): void {
+  if (kind === 'follows') return;
+  const name = basename(path);
+  const named = guessListKind(name);
+  if (kind === 'mutes' || named === 'BLOCKS' || named === 'MUTES' || name.startsWith('followers.'))
+    throw new ImportFileError(
+      path,
+      undefined,
+      'does not list followed accounts, by its name or header: pass following_accounts.csv instead',
+    );
+  if (kind === 'plain' && named !== 'FOLLOWS')
+    throw new ImportFileError(path, undefined, 'could be a list of blocks: to follow these accounts, add the first line "Account address"');
 }
 
 /**

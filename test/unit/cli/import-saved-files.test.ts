@@ -215,3 +215,21 @@ describe('a large file', () => {
     await expect(drain()).rejects.toThrow(message);
   });
 });
+
+it.for([
+  ['following_accounts.csv', '', undefined],
+  ['people.csv', 'Account address\n', undefined],
+  ['blockchain.csv', 'Account address,Show boosts\n', undefined],
+  ['people.csv', '', /could be a list of blocks.*"Account address"/],
+  ['blocked_accounts.csv', '', /does not list followed accounts/],
+  ['my-blocks.csv', 'Account address\n', /does not list followed accounts/],
+  ['followers.csv', 'Account address\n', /does not list followed accounts/],
+] as const)(
+  '--follows takes a list of addresses only if it cannot be one of blocks: %s with the header %j',
+  async ([name, header, refusal]) => {
+    const follows = await writeFiles({ [name]: `${header}ben@a.example\n@cy@a.example\n` });
+    const checked = check({ follows, author: ada, server: 'a.example' });
+    if (refusal) await expect(checked).rejects.toThrow(refusal);
+    else expect((await checked).following!.handles).toEqual(['ben', 'cy']);
+  },
+);

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { guessKind, readListFile, toAccountInputs } from '../../../web/site/integration/import/account-list.ts';
+import { guessListKind } from '../../../src/text/account-list.ts';
+import { readListFile, toAccountInputs } from '../../../web/site/integration/import/account-list.ts';
 
 const ada = { address: 'ada@example.org', hideReposts: false, notify: false };
 
@@ -24,5 +25,5 @@ test.each([
 
 test('guesses the kind of a list only from a familiar name', () => {
   const names = ['following_accounts (1).csv', 'blocked_accounts.csv', 'mute-2025-01-01.csv', 'followers.csv'];
-  expect(names.map(guessKind)).toEqual(['FOLLOWS', 'BLOCKS', 'MUTES', undefined]);
+  expect(names.map(guessListKind)).toEqual(['FOLLOWS', 'BLOCKS', 'MUTES', undefined]);
 });

@@ -17,6 +17,14 @@ export const importErrorTexts = {
     ja: 'このファイルはインポートできません。Starling、Mastodon、Twitter/X の ZIP アーカイブか、following_accounts.csv を選んでください。',
     ar: 'لا يمكن استيراد هذا الملف. اختر أرشيف ZIP من Starling أو Mastodon أو Twitter/X، أو الملف following_accounts.csv.',
   },
+  'error.importAmbiguousList': {
+    en: 'This file could be a list of blocked accounts. To follow its accounts, add the first line “{header}”.',
+    de: 'Diese Datei könnte eine Liste blockierter Konten sein. Um den Konten zu folgen, füge als erste Zeile „{header}“ hinzu.',
+    es: 'Este archivo podría ser una lista de cuentas bloqueadas. Para seguir sus cuentas, añade «{header}» como primera línea.',
+    fr: 'Ce fichier pourrait être une liste de comptes bloqués. Pour suivre ses comptes, ajoute « {header} » en première ligne.',
+    ja: 'このファイルはブロックしたアカウントの一覧かもしれません。フォローするには、1行目に「{header}」を追加してください。',
+    ar: 'قد يكون هذا الملف قائمة حسابات محظورة. لمتابعة حساباته، أضف «{header}» في السطر الأول.',
+  },
   'error.importDamaged': {
     en: 'The file is incomplete, damaged or encrypted. Download it again, and upload it unchanged.',
     de: 'Die Datei ist unvollständig, beschädigt oder verschlüsselt. Lade sie erneut herunter und unverändert hoch.',

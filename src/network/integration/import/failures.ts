@@ -3,6 +3,7 @@ import { serverMessage } from '../../../i18n/server-message.ts';
 /** Why an import ended early. The codes are public. */
 export const failureMessages = {
   unrecognized: serverMessage('error.importUnrecognized'),
+  'ambiguous-list': serverMessage('error.importAmbiguousList', { header: 'Account address' }),
   damaged: serverMessage('error.importDamaged'),
   encoding: serverMessage('error.importEncoding'),
   'too-complex': serverMessage('error.importTooComplex'),

@@ -1,3 +1,4 @@
+import { limits } from '../../../config/limits.ts';
 import type { Context } from '../../model/context.ts';
 import type { FailureCode } from './failures.ts';
 
@@ -15,7 +16,7 @@ export type SkipReason =
   | 'rateLimited'
   | 'other';
 
-/** It contains only counts and the names of files and columns, so that no content of the archive is stored outside the log. */
+/** It contains only counts and the names of accounts, files and columns, so that no text of the archive is stored outside the log. */
 export interface ImportReport {
   /** `total` is 0 while it is unknown. */
   progress: { readonly phase: ImportPhase; readonly done: number; readonly total: number };
@@ -26,6 +27,10 @@ export interface ImportReport {
   narrowed?: number;
   /** The files and columns that were not read. */
   ignored?: readonly string[];
+  /** The first of the accounts that `skipped.accounts` counts. */
+  skippedAccounts?: readonly string[];
+  /** The server that the member named, if none of the listed accounts is on it. */
+  unmatchedServer?: string;
 }
 
 export interface ImportOptions {
@@ -35,6 +40,8 @@ export interface ImportOptions {
   readonly wasPublic: boolean;
   /** The host that a follow list comes from. An archive names its own. */
   readonly server: string | undefined;
+  /** The member says that a list without a header has accounts to follow. */
+  readonly listsFollows: boolean;
 }
 
 export interface ImportTask extends ImportOptions {
@@ -70,4 +77,11 @@ export class ImportStopped extends Error {
 
 export function addCount<Key extends string>(counts: { [Name in Key]?: number }, key: Key, amount = 1): void {
   if (amount > 0) counts[key] = (counts[key] ?? 0) + amount;
+}
+
+/** The names are sorted, so that their order does not reveal which accounts exist but have blocked the member. */
+export function addSkippedAccounts(report: Pick<ImportReport, 'skippedAccounts'>, names: readonly string[]): void {
+  if (names.length === 0) return;
+  const all = new Set([...(report.skippedAccounts ?? []), ...names]);
+  report.skippedAccounts = [...all].toSorted().slice(0, limits.ownImportNamedAccountsMax);
 }

@@ -15,6 +15,7 @@ export interface ImportInput {
   readonly bytes: number;
   readonly visibility?: unknown;
   readonly server?: unknown;
+  readonly kind?: unknown;
 }
 
 /** The viewer's most recent import of the last week. */
@@ -66,7 +67,7 @@ function requireImporter(context: Context): UserId {
   return viewerOf(context);
 }
 
-function parseInput({ bytes, visibility, server }: Omit<ImportInput, 'body'>): ImportOptions {
+function parseInput({ bytes, visibility, server, kind }: Omit<ImportInput, 'body'>): ImportOptions {
   if (!Number.isInteger(bytes) || bytes < 0)
     throw badUserInput('State the size of the file: in Content-Length for an upload, or in "bytes" for a check.');
   if (bytes === 0) throw badUserInput(serverMessage('error.importDamaged'));
@@ -75,7 +76,9 @@ function parseInput({ bytes, visibility, server }: Omit<ImportInput, 'body'>): I
   // There is no default, because the choice is permanent.
   if (visibility !== 'original' && visibility !== 'public' && visibility !== 'followers')
     throw badUserInput('"visibility" must be "original", "public" or "followers".');
+  if (kind !== undefined && kind !== 'follows') throw badUserInput('"kind" must be "follows", or be omitted.');
   return {
+    listsFollows: kind === 'follows',
     followersOnly: visibility === 'followers',
     wasPublic: visibility === 'public',
     server: server === undefined ? undefined : parseServer(server),

@@ -184,12 +184,25 @@ describe('formats', () => {
     await blocker.act('block', 'handle: "dan"');
     await shy.act('lockAccount');
     const list = `\uFEFF${followList('blocker', 'shy', 'nobody', 'one', 'two', 'three')}ada@other.example,true\n`;
-    const { imported, skipped } = await dan.run(list, 'visibility=followers&server=@dan@social.example');
+    const mistyped = await dan.run(list, 'visibility=followers&server=socail.example');
+    expect(mistyped).toMatchObject({ unmatchedServer: 'socail.example', skipped: { accounts: 7 } });
+    const { imported, skipped, skippedAccounts, unmatchedServer } = await dan.run(list, 'visibility=followers&server=@dan@social.example');
+    expect([skippedAccounts, unmatchedServer]).toEqual([['ada@other.example', 'blocker', 'nobody'], undefined]);
     expect([imported, skipped]).toEqual([{ follows: 3 }, { accounts: 3, rateLimited: 1 }]);
     expect(await dan.ask('{ viewer { followingCount locked } user(handle: "nobody") { id } }')).toEqual({
       viewer: { followingCount: 2, locked: false },
       user: null,
     });
+  });
+
+  test('follows the accounts in a plain list if the request or a header says so, and counts only the follows', async () => {
+    const [pat] = [await member('pat'), await member('plain1'), await member('plain2'), await member('plain3')];
+    const uploads = [
+      ['plain1@here.example\n', '&kind=follows'],
+      ['Account address\nplain2@here.example\n', ''],
+      ['Account address,Show boosts,Notify on new posts\nplain3@here.example,false,true\n', ''],
+    ];
+    for (const [file, more] of uploads) expect((await pat.run(file!, `visibility=original${more}`)).imported).toEqual({ follows: 1 });
   });
 
   test.for([
@@ -206,7 +219,9 @@ describe('formats', () => {
     const eve = await member('eve');
     const files = [
       ['unrecognized', 'author,text\nada,Hello\n'],
-      ['unrecognized', 'Account address\nada@here.example\n'],
+      ['unrecognized', 'Account address,Hide notifications\nada@here.example,true\n'],
+      ['unrecognized', 'eve@here.example,ada@here.example\n'],
+      ['ambiguous-list', 'ada@here.example\n'],
       ['unrecognized', gzipSync(followList('ada'))],
       ['unrecognized', await zipped({ 'ada/outbox.json': outbox('ada'), 'ben/outbox.json': outbox('ben') })],
       ['damaged', (await mastodon([{ content: 'Cut' }])).subarray(0, 80)],

@@ -1,6 +1,6 @@
 import { addressPattern, readAccountList, type AccountList } from '../../../../src/text/account-list.ts';
 import { decodeFile } from '../../../../src/text/decoder.ts';
-import type { AccountListKind, ListedAccountInput } from './operations.generated.ts';
+import type { ListedAccountInput } from './operations.generated.ts';
 
 /** Longer than any address. */
 const addressLengthMax = 400;
@@ -18,11 +18,4 @@ export function toAccountInputs({ accounts }: AccountList): ListedAccountInput[]
     .filter(({ address }) => address !== '')
     .map(({ address, hideReposts, notify }) => ({ address: address.toLowerCase().slice(0, addressLengthMax), hideReposts, notify }));
   return inputs.some(({ address }) => addressPattern.test(address) && !address.includes('/')) ? inputs : [];
-}
-
-/** An unfamiliar name gets no guess, because following a list of blocked accounts would notify them all. */
-export function guessKind(fileName: string): AccountListKind | undefined {
-  if (/block/i.test(fileName)) return 'BLOCKS';
-  if (/mute/i.test(fileName)) return 'MUTES';
-  return /following/i.test(fileName) ? 'FOLLOWS' : undefined;
 }

@@ -1,4 +1,5 @@
 import { useRef, useState } from 'preact/hooks';
+import { guessListKind } from '../../../../src/text/account-list.ts';
 import { site } from '../../../base/site.ts';
 import { t } from '../../../base/texts.ts';
 import { Form, type FormValues } from '../../../ui/form.tsx';
@@ -29,6 +30,7 @@ export function ImportForm({ bytesMax }: { readonly bytesMax: number }) {
       {file && !namesRemoteAccounts && (
         <Form key={file.name} submit={t('import.start')} onSubmit={start}>
           {isList ? <ServerField /> : <AudienceField />}
+          {isList && <FollowsConfirmation fileName={file.name} />}
           {isList && <IgnoredParts file={file} />}
         </Form>
       )}
@@ -42,6 +44,16 @@ function ServerField() {
       <span>{t('import.server')}</span>
       <input class="input" name="server" dir="ltr" inputMode="url" autocapitalize="none" placeholder="mastodon.social" required />
       <small>{t('import.serverHint')}</small>
+    </label>
+  );
+}
+
+/** A list of blocks looks like a plain list of follows. */
+function FollowsConfirmation({ fileName }: { readonly fileName: string }) {
+  return (
+    <label class="check">
+      <input type="checkbox" name="kind" value="follows" defaultChecked={guessListKind(fileName) === 'FOLLOWS'} required />
+      <span>{t('import.listsFollows')}</span>
     </label>
   );
 }

@@ -4,10 +4,10 @@ import { t } from '../../../base/texts.ts';
 import { Form } from '../../../ui/form.tsx';
 import { fullTime } from '../../../ui/time.tsx';
 import { showToast } from '../../../ui/toast.tsx';
-import { guessKind, readListFile } from './account-list.ts';
+import { readListFile } from './account-list.ts';
 import { clearListImport, importList, listProgress, loadListProgress } from './list-requests.ts';
 import type { AccountListKind, ListProgress } from './operations.generated.ts';
-import type { AccountList } from '../../../../src/text/account-list.ts';
+import { guessListKind, type AccountList } from '../../../../src/text/account-list.ts';
 
 const pollMs = 2_000;
 
@@ -32,7 +32,7 @@ export function ListImportForm({ file, onStarted }: { readonly file: File; reado
         <legend>{t('listImport.kind')}</legend>
         {kinds.map(([value, name]) => (
           <label key={value} class="check">
-            <input type="radio" name="kind" value={value} defaultChecked={value === guessKind(file.name)} required />
+            <input type="radio" name="kind" value={value} defaultChecked={value === guessListKind(file.name)} required />
             <span>{name}</span>
           </label>
         ))}

@@ -34,6 +34,9 @@ const skipReasons: Labels = {
   other: t('import.skip.other'),
 };
 
+/** A longer list would push the form off the screen. */
+const openNamesMax = 10;
+
 const percent = new Intl.NumberFormat(locale, { style: 'percent' });
 
 export function ImportProgress({ progress }: { readonly progress: Import['progress'] | undefined }) {
@@ -55,7 +58,7 @@ export function ImportProgress({ progress }: { readonly progress: Import['progre
 }
 
 export function ImportSummary({ latest }: { readonly latest: Import }) {
-  const { failure, startedAt, imported, skipped, madePrivate, narrowed, ignored } = latest;
+  const { failure, startedAt, imported, skipped, madePrivate, narrowed, ignored, skippedAccounts, unmatchedServer } = latest;
   return (
     <div class="import-card">
       <header>
@@ -64,10 +67,23 @@ export function ImportSummary({ latest }: { readonly latest: Import }) {
       </header>
       {failure && <p>{new ApiError(failure, failure.code).message}</p>}
       {!failure && Object.keys(imported).length === 0 && <p>{t('import.nothingNew')}</p>}
+      {unmatchedServer && <p>{t('import.unmatchedServer', { server: unmatchedServer })}</p>}
       {narrowed && <p>{t('import.narrowed')}</p>}
       {madePrivate && <p>{t('import.madePrivate')}</p>}
       <Counts title={t('import.imported')} labels={importedKinds} counts={imported} />
       <Counts title={t('import.skipped')} labels={skipReasons} counts={skipped} />
+      {skippedAccounts && (
+        <details class="import-accounts" open={skippedAccounts.length <= openNamesMax}>
+          <summary>{t('import.skip.accounts')}</summary>
+          <ul translate={false}>
+            {skippedAccounts.map((name) => (
+              <li key={name}>
+                <bdi>{name}</bdi>
+              </li>
+            ))}
+          </ul>
+        </details>
+      )}
       {ignored && <small>{t('import.ignored', { names: ignored.join(', ') })}</small>}
     </div>
   );

@@ -16,6 +16,8 @@ export interface Import {
   readonly madePrivate: boolean;
   readonly narrowed?: number;
   readonly ignored?: readonly string[];
+  readonly skippedAccounts?: readonly string[];
+  readonly unmatchedServer?: string;
   readonly failure: Failure | null;
 }
 
