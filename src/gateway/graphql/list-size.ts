@@ -1,6 +1,7 @@
 import { GraphQLInt, Kind, getNullableType, isListType, type FieldNode, type GraphQLField, type ValueNode } from 'graphql';
 import { limits } from '../../config/limits.ts';
-import type { Variables } from './measure.ts';
+
+export type Variables = Readonly<Record<string, unknown>> | null | undefined;
 
 type Field = GraphQLField<unknown, unknown>;
 

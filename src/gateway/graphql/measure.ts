@@ -13,9 +13,7 @@ import {
   type SelectionSetNode,
 } from 'graphql';
 import { limits } from '../../config/limits.ts';
-import { listSizeOf } from './list-size.ts';
-
-export type Variables = Readonly<Record<string, unknown>> | null | undefined;
+import { listSizeOf, type Variables } from './list-size.ts';
 
 export interface DeclaredVariable {
   readonly name: string;

@@ -2,7 +2,8 @@ import type { GraphQLError } from 'graphql';
 import { apiError } from '../errors.ts';
 import { limits } from '../../config/limits.ts';
 import { checkVariableSize } from './variable-size.ts';
-import type { Variables, QueryAnalysis } from './measure.ts';
+import type { Variables } from './list-size.ts';
+import type { QueryAnalysis } from './measure.ts';
 
 /** @throws QUERY_TOO_COMPLEX */
 export function checkShape({ depth, aliases }: QueryAnalysis): void {

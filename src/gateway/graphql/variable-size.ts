@@ -1,7 +1,8 @@
 import { getNamedType, GraphQLInputObjectType, type GraphQLInputFieldMap, type GraphQLNamedType } from 'graphql';
 import { limits } from '../../config/limits.ts';
 import { badUserInput } from '../errors.ts';
-import type { DeclaredVariable, Variables } from './measure.ts';
+import type { Variables } from './list-size.ts';
+import type { DeclaredVariable } from './measure.ts';
 
 /** graphql-js prints this many items of a list in an error message. */
 const printedItemsMax = 10;

@@ -1,5 +1,4 @@
 import { readPage, type List, type Page, type PageRange } from '../../../projections/pages.ts';
-import type { DecisionId } from '../../moderation/decisions/events.ts';
 import type { Image } from '../../model/values/image.ts';
 import type { DataJson } from '../../model/values/data.ts';
 import type { LogId, UserId } from '../../../events/ids.ts';
@@ -26,7 +25,6 @@ export interface Removal extends PostOwners {
   readonly place: string;
   readonly removedBy: RemovalAuthority;
   readonly removerId: UserId | null;
-  readonly decisionId: DecisionId | null;
   readonly reason: string | null;
   /** Times are in milliseconds since the epoch. */
   readonly removedAt: number;
@@ -67,7 +65,7 @@ export const hasExpired = (removal: Removal, now: number): boolean => removal.re
 const columns = (
   now: string,
 ): string => `removal.place, post.id, post.author_id as "authorId", post.channel_id as "channelId", authority as "removedBy",
-  removal.by_id as "removerId", removal.decision_id as "decisionId",
+  removal.by_id as "removerId",
   coalesce((select reason from ${live}.removal_reasons where post_id = removal.post_id),
     (select coalesce(nullif(words, ''), nullif(rule, '')) from ${decisionOfRemoval})) as reason,
   ${isKeptForAppeal(now)} as "isKeptForAppeal", ${isInDeletedChannel} as "isInDeletedChannel",

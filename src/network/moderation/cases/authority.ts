@@ -3,7 +3,7 @@ import { plainArray } from '../../../projections/postgres/database.ts';
 import type { NetworkServices } from '../../model/context.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import type { DecisionId } from '../decisions/events.ts';
-import { serverKeyModerator } from '../decisions/server-key.ts';
+import { serverKeyModerator } from '../../model/values/server-key-moderator.ts';
 import { findStaff } from '../../identity/roles/roles.ts';
 import { isChannel } from '../../model/values/channel.ts';
 import { managersOfAppeal } from '../channel-cases/concerned.ts';

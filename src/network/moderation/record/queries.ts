@@ -5,7 +5,7 @@ import { admissionKinds } from '../../identity/registration/events.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import { announcementKinds } from '../announcements/events.ts';
 import { commandLineDecisionId, type DecisionId } from '../decisions/events.ts';
-import { serverKeyModerator } from '../decisions/server-key.ts';
+import { serverKeyModerator } from '../../model/values/server-key-moderator.ts';
 import { isDeleted } from '../../visibility/accounts-sql.ts';
 import type { RecordEntry } from './entry.ts';
 import { appealStatusSql, isContestable, isInEffect } from '../../visibility/decisions-sql.ts';

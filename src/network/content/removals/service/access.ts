@@ -4,7 +4,7 @@ import type { PostOwners, Removal } from '../queries.ts';
 import type { RemovalAuthority } from '../authority.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import { findRole } from '../../../identity/roles/roles.ts';
-import { serverKeyModerator } from '../../../moderation/decisions/server-key.ts';
+import { serverKeyModerator } from '../../../model/values/server-key-moderator.ts';
 import { isProduct } from '../../../../gateway/context.ts';
 
 /** The authorities in whose name the viewer can act on a post, lowest first. Nobody has any over their own post. */

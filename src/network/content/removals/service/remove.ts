@@ -12,7 +12,7 @@ import { managerOf } from '../../channels/service/send.ts';
 import { parseModerationText } from '../../../model/values/moderation-text.ts';
 import { setChannelRole } from '../../channels/service/roles.ts';
 import { viewerIsOperator } from './access.ts';
-import { serverKeyModerator } from '../../../moderation/decisions/server-key.ts';
+import { serverKeyModerator } from '../../../model/values/server-key-moderator.ts';
 import { requireScope } from '../../../identity/external-users/scopes.ts';
 
 interface RemovalInput extends PostActionInput {

@@ -7,8 +7,7 @@ import type { PostId } from '../../../model/values/post-id.ts';
 import { checkManagedPost } from '../../channels/service/posts.ts';
 import { findAuthorities } from './access.ts';
 import { loadChannel } from '../../channels/service/access.ts';
-import { announceReversal } from '../../../moderation/decisions/reversal.ts';
-import { serverKeyModerator } from '../../../moderation/decisions/server-key.ts';
+import { serverKeyModerator } from '../../../model/values/server-key-moderator.ts';
 import { mayRestore } from '../authority.ts';
 import { requireScope } from '../../../identity/external-users/scopes.ts';
 
@@ -31,10 +30,7 @@ export async function restorePost(context: Context, input: PostActionInput): Pro
   const by = context.viewerId ?? (authority === 'STAFF' ? serverKeyModerator : undefined);
   const command = { type: 'RestorePost', postId, authority, ...(by && { by }), ...(channelId && { channelId }), byOperator: true } as const;
   const result = await sendToAuthor(context, post, command, input);
-  if (!result.ok) return result;
-  if (by && removal?.decisionId)
-    await announceReversal(context.services, { userId: post.authorId, decisionId: removal.decisionId, by, kind: 'POST_RESTORED' });
-  return { ...result, postId };
+  return result.ok ? { ...result, postId } : result;
 }
 
 /** Only the author may learn from the error that the post was removed rather than deleted. */

@@ -3,7 +3,7 @@ import { isProduct, viewerOf } from '../../../../gateway/context.ts';
 import { requireModerator } from '../../../identity/roles/roles.ts';
 import type { Context } from '../../../model/context.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
-import { serverKeyModerator } from '../../decisions/server-key.ts';
+import { serverKeyModerator } from '../../../model/values/server-key-moderator.ts';
 
 /**
  * Catches up with the log first, so that moderators see every report and lose their access at once.

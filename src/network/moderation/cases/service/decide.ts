@@ -119,7 +119,7 @@ export async function decideAppeal(context: Context, input: DecideAppealInput): 
       words,
       ...(channel && { channel: { name: channel.name, measures: [] } }),
     });
-    if (granted) await announceReversal(services, { userId: id, decisionId, by, kind: 'APPEAL_GRANTED' });
+    if (granted) await announceReversal(services, { userId: id, decisionId, by });
   }
   // The earlier answer names a moderator, which the channel's own managers must not learn.
   return channel
