@@ -296,6 +296,10 @@ export const contentLimits = {
   mediaStoreRetryMs: 3_000,
   /** How long a failed S3 request is retried in a job, such as a backup. */
   mediaStoreJobRetryMs: 120_000,
+  /** Attempts that a job makes at least. One stalled request takes longer than a user's retries may. */
+  mediaStoreJobAttemptsMin: 2,
+  /** Files that may fail in one pass over a store before it ends. More than that indicate a lock or an outage, and each costs requests. */
+  storeFailuresPerPassMax: 50,
   /** Disk space that uploads must leave free. The event log may be on the same disk. */
   mediaFreeBytesMin: 256 * 1024 * 1024,
   /** Timeout for an upload. This allows for a video on a mobile connection. */

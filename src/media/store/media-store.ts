@@ -76,6 +76,8 @@ export interface LongOperation {
   readonly signal?: AbortSignal;
   /** The operation wants to learn of an outage at once, and tries again later. */
   readonly retriesItself?: boolean;
+  /** Called when a request to the bucket at `url` has failed for the first time, and will be repeated. */
+  readonly onRetry?: (url: string, failure: Error) => void;
 }
 
 /** The store is unreachable or full. Callers may retry. */

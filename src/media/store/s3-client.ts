@@ -57,7 +57,15 @@ export function createS3Client({ url, accessKeyId, secretAccessKey, region }: Bu
   /** Only time spent waiting for the server counts, so our own client may read as slowly as it likes. */
   async function waitForServer<T>(connection: AbortController, step: (onProgress: () => void) => Promise<T>): Promise<T> {
     operation?.signal?.throwIfAborted();
-    const abort = () => connection.abort(new Error(`no response for ${limits.mediaStoreMs / 1_000} seconds`));
+    let abort!: () => void;
+    // The wait does not rely on the signal, because fetch stops following that once its Request has been garbage collected.
+    const aborted = new Promise<never>((_, reject) => {
+      abort = () => {
+        const silence = new Error(`no response for ${limits.mediaStoreMs / 1_000} seconds`);
+        reject(silence);
+        connection.abort(silence);
+      };
+    });
     let cancelTimeout = clock.after(limits.mediaStoreMs, abort);
     let isWaiting = true;
     const restartTimeout = () => {
@@ -66,7 +74,7 @@ export function createS3Client({ url, accessKeyId, secretAccessKey, region }: Bu
     };
     operation?.signal?.addEventListener('abort', abort);
     try {
-      return await step(restartTimeout);
+      return await Promise.race([aborted, step(restartTimeout)]);
     } catch (cause) {
       operation?.signal?.throwIfAborted();
       const { message, code } = ((cause as Error).cause ?? cause) as NodeJS.ErrnoException;
@@ -87,7 +95,6 @@ export function createS3Client({ url, accessKeyId, secretAccessKey, region }: Bu
   return {
     async send(path, request) {
       const connection = new AbortController();
-      // The signal goes to fetch itself: a Request stops following its signal once it has been garbage collected.
       const { ok, status, headers, body } = await waitForServer(connection, async (onProgress) => {
         const signed = await signer.sign(`${url}${path}`, request);
         const { signal } = connection;
@@ -95,6 +102,7 @@ export function createS3Client({ url, accessKeyId, secretAccessKey, region }: Bu
       });
       wasReached = true;
       const reader = body?.getReader();
+      connection.signal.addEventListener('abort', () => void reader?.cancel().catch(() => undefined));
       const response: S3Response = {
         status,
         headers,
@@ -113,7 +121,9 @@ export function createS3Client({ url, accessKeyId, secretAccessKey, region }: Bu
         } catch (error) {
           if (!(error instanceof S3Failure) || !error.isTransient) throw error;
           const backoffMs = exponentialBackoffMs(attempts, backoffMsMin, backoffMsMax);
-          if (clock.monotonicMs() + backoffMs - startedAt > retryWindowMs(error)) throw error;
+          const isLate = clock.monotonicMs() + backoffMs - startedAt > retryWindowMs(error);
+          if (isLate && (!operation || attempts >= limits.mediaStoreJobAttemptsMin)) throw error;
+          if (attempts === 1) operation?.onRetry?.(url, error);
           await clock.sleep(backoffMs, operation?.signal);
         }
       }
