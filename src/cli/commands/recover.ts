@@ -14,7 +14,7 @@ import { createProgressDisplay } from '../terminal/progress.ts';
 import { chooseBackup, isBackupLocation } from '../../operations/backup/find-backups.ts';
 import type { UnpackedBackup } from '../../operations/backup/unpack-backup.ts';
 import type { SourceAddress } from '../../operations/recover/source.ts';
-import { continuousWarnings } from '../output/continuous-backup.ts';
+import { continuousWarnings, reportFirstRetry } from '../output/continuous-backup.ts';
 
 export const spec: CommandSpec = {
   name: 'recover',
@@ -58,8 +58,9 @@ export async function run(
   { terminal, clock, interrupts }: CommandContext,
 ): Promise<number> {
   const config = readConfig(flags, undefined, undefined, { logLevel: 'warn' });
+  const options = { clock, signal: interrupts.signal, onRetry: reportFirstRetry(terminal), backupTo: config.backupTo };
   const from: SourceAddress = (await isBackupLocation(positionals[0]!))
-    ? { engine: 'backup', backup: await chooseBackup(positionals[0]!, { clock, signal: interrupts.signal, backupTo: config.backupTo }) }
+    ? { engine: 'backup', backup: await chooseBackup(positionals[0]!, options) }
     : await parseSystemAddress(positionals[0]!, config);
   const until = parseUntil(text['until'] ?? 'end', clock.now());
   const whose = text['undo-restrictions'];

@@ -13,7 +13,7 @@ import { newPositionsWarning, restoredDamageWarnings, siteKeyProblems } from '..
 import { createProgressDisplay } from '../terminal/progress.ts';
 import type { Terminal } from '../terminal/terminal.ts';
 import { chooseBackup, configuredBackup, type Backup } from '../../operations/backup/find-backups.ts';
-import { continuousWarnings } from '../output/continuous-backup.ts';
+import { continuousWarnings, reportFirstRetry } from '../output/continuous-backup.ts';
 
 export const spec: CommandSpec = {
   name: 'restore',
@@ -57,6 +57,7 @@ export async function run(args: Arguments, context: CommandContext): Promise<num
   const backup = await chooseBackup(args.positionals[0] ?? configuredBackup, {
     clock,
     signal: interrupts.signal,
+    onRetry: reportFirstRetry(terminal),
     backupTo: config.backupTo,
   });
   const restored = await (isDirectory ? restoreToDirectory : restoreToCluster)({ backup, config, withoutReadModels }, context);

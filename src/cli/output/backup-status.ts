@@ -11,7 +11,7 @@ export function describeBackups(backups: BackupStatus | null | undefined): strin
     const { location, lagSeconds, failure, fullBackupAt, stateTablesAt, notes } = continuous;
     const lag = lagSeconds === 0 ? 'up to date' : `${duration(lagSeconds)} behind`;
     rows.push(['continuous backup', `${failure === null ? '' : 'FAILING, '}${lag}, in ${location}`]);
-    rows.push(['its full backup', fullBackupAt ?? 'not complete yet']);
+    rows.push(['its full backup', fullBackupAt ?? (failure === null ? 'not complete yet' : 'none known')]);
     if (stateTablesAt) rows.push(['its state tables', stateTablesAt]);
     for (const note of notes) rows.push(['note', note]);
   }

@@ -80,6 +80,10 @@ export const operationsLimits = {
   backupCommitsIntervalMs: 2_000,
   /** Uncompressed size at which a file of commits ends. It is held in memory. */
   backupSegmentBytesMax: 4 * 1024 * 1024,
+  /** Files of commits below this size are merged every hour. A smaller file can waste a whole cluster of a disk. */
+  backupMergeBelowBytes: 256 * 1024,
+  /** Files of commits that are merged in one go. Full backups and expiry wait for that. */
+  backupMergeFilesMax: 5_000,
   /** Shortest time between two copies of the state tables. */
   backupStateIntervalMs: 60_000,
   /** Compressed size of the state tables up to which that interval applies. It grows in proportion for larger tables. */
@@ -92,8 +96,10 @@ export const operationsLimits = {
   backupMediaCheckDays: 30,
   /** Media that are compared each day at least, so that a small site finds damage sooner. */
   backupMediaCheckBytesMin: 256 * 1024 * 1024,
-  /** Damaged copies without a sound original that `starling status` names. */
-  backupDamagedMediaListedMax: 20,
+  /** Damaged or refused files of each kind that `starling status` names. */
+  backupFilesListedMax: 20,
+  /** Shortest pause before a file that was refused or has stalled is tried again. It doubles, up to an hour. */
+  backupRetryMsMin: 10_000,
   /** Size of each part of a full backup. A dropped connection repeats only one part. */
   backupPartBytesMax: 32 * 1024 * 1024,
   /** Images that are remembered for copying. Beyond that, the whole media store is compared with the backup instead. */

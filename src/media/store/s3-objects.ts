@@ -1,6 +1,7 @@
 import { Readable } from 'node:stream';
 import type { Bucket } from '../../config/addresses/media-store.ts';
 import type { Clock } from '../../platform/clock.ts';
+import { checksumsOf, type StreamedContent } from './content.ts';
 import { fileExtensions, type ByteRange, type LongOperation, type OpenedFile, type StoredFile } from './media-store.ts';
 import { createS3Client, readText, S3Failure, type S3Request, type S3Response } from './s3-client.ts';
 import { deleteObject, isRefusal, leftMarker, openS3Versions } from './s3-versions.ts';
@@ -8,11 +9,12 @@ import { elementText, findElements, parseXml, type XmlNode } from './s3-xml.ts';
 
 /** The objects below a bucket's prefix. Keys must not need escaping. Every method can throw `S3Failure`. */
 export interface S3Objects {
-  put(key: string, request: Omit<S3Request, 'method'>): Promise<void>;
+  /** The server compares the upload with its checksums. */
+  put(key: string, content: Buffer | StreamedContent, type?: string): Promise<void>;
   get(key: string): Promise<StoredFile | undefined>;
   open(key: string): Promise<OpenedFile | undefined>;
-  /** Also erases its old versions, if the bucket allows that. Only `eraseOldVersions` reports that it does not. */
-  delete(key: string): Promise<void>;
+  /** Also erases its old versions. Returns false if the bucket does not allow that, and `eraseOldVersions` then reports why. */
+  delete(key: string): Promise<boolean>;
   eraseOldVersions(isWanted: (key: string) => Promise<boolean>): Promise<void>;
   list(start?: string): AsyncIterable<{ readonly key: string; readonly bytes: number }>;
   /** The distinct first segments of the keys that contain a slash. */
@@ -69,7 +71,12 @@ export function openS3Objects(bucket: Bucket, clock: Clock, operation?: LongOper
   }
 
   return {
-    put: async (key, request) => void (await fetchText(pathOf(key), { method: 'PUT', ...request })),
+    async put(key, content, type) {
+      const { sha256, md5 } = checksumsOf(content);
+      const headers = { 'x-amz-content-sha256': sha256, 'content-md5': md5, ...(type && { 'content-type': type }) };
+      const payload = Buffer.isBuffer(content) ? { body: content as Uint8Array<ArrayBuffer> } : { file: content };
+      await fetchText(pathOf(key), { method: 'PUT', headers, ...payload });
+    },
     async get(key) {
       // A GET of one byte, because a response to HEAD cannot say why it failed, or whether the file or the bucket is missing.
       const describe = async (): Promise<StoredFile> => {
@@ -91,9 +98,11 @@ export function openS3Objects(bucket: Bucket, clock: Clock, operation?: LongOper
       return { bytes, type: typeOf(response), body: download(key, { start: 0, end: bytes - 1 }, response) };
     },
     async delete(key) {
-      const response = await deleteObject(client, pathOf(key));
-      if (leftMarker(response))
-        await versions.eraseOf(key).catch((error: unknown) => (isRefusal(error) ? undefined : Promise.reject(error)));
+      if (!leftMarker(await deleteObject(client, pathOf(key)))) return true;
+      return versions.eraseOf(key).then(
+        () => true,
+        (error: unknown) => (isRefusal(error) ? false : Promise.reject(error)),
+      );
     },
     eraseOldVersions: (isWanted) => versions.eraseAll(isWanted),
     async *list(start = '') {

@@ -1,9 +1,9 @@
 import { createReadStream } from 'node:fs';
-import { readFile, rm } from 'node:fs/promises';
+import { readFile, rm, stat } from 'node:fs/promises';
 import type { Clock } from '../../platform/clock.ts';
 import type { Bucket } from '../../config/addresses/media-store.ts';
 import { checkKey, isMediaKey, bufferedFileBytesMax, type MediaStore, type LongOperation } from './media-store.ts';
-import { digestOf } from '../digest.ts';
+import { prepareContent } from './content.ts';
 import { detectFileType } from './file-store.ts';
 import { openS3Objects } from './s3-objects.ts';
 
@@ -12,16 +12,14 @@ export function openS3Store(bucket: Bucket, clock: Clock, operation?: LongOperat
   const objects = openS3Objects(bucket, clock, operation, keysPerPage);
   return {
     async put(key, path) {
-      const read = () => createReadStream(path);
-      const { bytes, sha256 } = await digestOf(read());
-      const headers = { 'content-type': await detectFileType(path), 'x-amz-content-sha256': sha256 };
-      const content = bytes > bufferedFileBytesMax ? { file: { read, bytes } } : { body: await readFile(path) };
-      await objects.put(checkKey(key), { headers, ...content });
+      const isLarge = (await stat(path)).size > bufferedFileBytesMax;
+      const content = await (isLarge ? prepareContent(() => createReadStream(path)) : readFile(path));
+      await objects.put(checkKey(key), content, await detectFileType(path));
       await rm(path);
     },
     get: async (key) => objects.get(checkKey(key)),
     open: async (key) => objects.open(checkKey(key)),
-    delete: async (key) => objects.delete(checkKey(key)),
+    delete: async (key) => void (await objects.delete(checkKey(key))),
     eraseOldVersions: (isWanted) => objects.eraseOldVersions(async (key) => isMediaKey(key) && isWanted(key)),
     async *list() {
       for await (const { key, bytes } of objects.list()) if (isMediaKey(key)) yield { key, bytes };

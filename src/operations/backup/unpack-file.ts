@@ -24,6 +24,8 @@ export interface ContinuousDetails {
   readonly stateTablesAt: string;
   /** Why newer full backups were passed over. */
   readonly damagedFullBackups: readonly string[];
+  /** Why media files or copies of the state tables were passed over, although they may be sound. */
+  readonly unreadFiles: readonly string[];
   /** Commits that the server had copied, but that are in or after a missing or damaged file. */
   readonly lostCommits: number;
   readonly missingImages: number;
@@ -32,8 +34,6 @@ export interface ContinuousDetails {
 }
 
 export interface UnpackOptions {
-  /** Lets a continuous backup skip the download of the other images. */
-  readonly wantsImage?: (id: string) => boolean;
   readonly withoutReadModels: boolean;
   readonly logger: Logger;
   readonly operation?: OperationContext;

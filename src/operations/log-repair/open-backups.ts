@@ -59,5 +59,5 @@ async function listBackups(location: string | StoreAddress, { config, ports, ope
 async function unpackLog(backup: Backup, folder: string, { ports, operation }: RecoveryContext): Promise<void> {
   // This skips the other entries, and then reports them as damage.
   if (typeof backup === 'string') await unpack(backup, folder, (name) => [logFileName, siteKeyFile].includes(name), { operation });
-  else await unpackBackup(backup, folder, { withoutReadModels: true, wantsImage: () => false, logger: ports.logger, operation });
+  else await unpackBackup(backup, folder, { withoutReadModels: true, logger: ports.logger, operation });
 }

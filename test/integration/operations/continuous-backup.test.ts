@@ -11,13 +11,15 @@ import { restoreBackup } from '../../../src/operations/backup/restore.ts';
 import { unpackBackup } from '../../../src/operations/backup/unpack-backup.ts';
 import { continuousSourceOf } from '../../../src/operations/continuous-backup/service.ts';
 import { ClaimLost } from '../../../src/operations/continuous-backup/write/claim.ts';
-import { openWriter } from '../../../src/operations/continuous-backup/write/writer.ts';
+import { openWriter, type Writer } from '../../../src/operations/continuous-backup/write/writer.ts';
 import { erase } from '../../../src/operations/erase/run.ts';
 import { systemClock } from '../../../src/platform/clock.ts';
 import { silentLogger as logger } from '../../../src/platform/logger.ts';
-import { systemRandom as random } from '../../../src/platform/random.ts';
+import { seededRandom, systemRandom as random } from '../../../src/platform/random.ts';
+import { serveAsBucket, type BucketRequest, type Fault, type FaultyBucket } from '../../support/faulty-bucket.ts';
 import { freshData } from '../../support/fresh-data.ts';
 import { postImages, upload } from '../../support/images.ts';
+import { seedsToRun } from '../../support/seeds.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 import { signUp, userClient, type UserClient } from '../../support/user-client.ts';
 import { readAll } from '../../support/whole-log.ts';
@@ -42,10 +44,10 @@ beforeAll(async () => {
 afterAll(() => system.stop());
 
 /** A location with its own calendar. The tests run the writer's tasks themselves. */
-async function newLocation(at?: string) {
+async function newLocation(at?: string, bucket?: FaultyBucket) {
   const folder = at ?? (await tempDir('continuous'));
   let aheadMs = 0;
-  const clock = { ...systemClock, now: () => Date.now() + aheadMs };
+  const clock = { ...(bucket?.clock ?? systemClock), now: () => Date.now() + aheadMs };
   async function files(part = ''): Promise<string[]> {
     const entries = await readdir(folder, { recursive: true, withFileTypes: true });
     const paths = entries.filter((entry) => entry.isFile()).map(({ parentPath, name }) => join(parentPath, name));
@@ -57,20 +59,22 @@ async function newLocation(at?: string) {
     passDays: (days: number) => void (aheadMs += days * dayMs),
     async open(of = system) {
       const writer = await openWriter(
-        { ...continuousSourceOf(of.node, { folder }, { name: 'test', backupDays: 7 }, signal), clock },
+        { ...continuousSourceOf(of.node, bucket?.address ?? { folder }, { name: 'test', backupDays: 7 }, signal), clock },
         signal,
       );
       async function round(): Promise<void> {
         await of.caughtUp();
         for (const task of [writer.commits, writer.media, writer.upkeep, writer.media, writer.state, writer.checker])
           await task.run(signal);
+        await writer.media.retry(signal);
       }
       await round();
       return { ...writer, round };
     },
+    /** Reads the folder directly, unless `path` is a URL. */
     async unpack(path = '') {
       const directory = await tempDir('unpacked');
-      const unpacked = await unpackBackup(await chooseBackup(join(folder, path), { clock }), directory, {
+      const unpacked = await unpackBackup(await chooseBackup(path.includes('://') ? path : join(folder, path), { clock }), directory, {
         withoutReadModels: true,
         logger,
       });
@@ -84,6 +88,17 @@ async function newLocation(at?: string) {
       return false;
     },
   };
+}
+
+async function newBucket() {
+  const folder = await tempDir('continuous');
+  const bucket = await serveAsBucket(folder);
+  return { bucket, location: await newLocation(folder, bucket) };
+}
+
+/** Writes a file of commits for each text. */
+async function postEach({ commits }: Pick<Writer, 'commits'>, ...texts: string[]): Promise<void> {
+  for (const text of texts) await ada.post(text).then(() => commits.run(signal));
 }
 
 async function postImage(text = 'an image') {
@@ -189,6 +204,12 @@ test('erased text and images are not restored, and leave the location within the
 
   await rm(system.node.directory.inside(stagingFolder), { recursive: true });
   await writer.round();
+  await postEach(writer, 'after the erasure', 'and later');
+  await writer.merger.run(signal);
+  for (const path of await location.files('/commits/'))
+    expect(gunzipSync(await readFile(path)).toString(), 'it must expire with the older full backup').not.toMatch(
+      /marmalade.*after the erasure/s,
+    );
   const restored = await location.unpack();
   expect(restored).toMatchObject({ predatesErasure: false, missingImages: 0, log: await liveLog() });
   for (const { id } of [inFull, inSegment]) expect(restored.images).not.toContain(id);
@@ -228,7 +249,7 @@ describe('damage', () => {
   ] as const)('a restore stops before a file of commits with %s, and counts the loss', async ([, damage]) => {
     const location = await newLocation();
     const writer = await location.open();
-    for (const text of ['one', 'two', 'three']) await ada.post(text).then(() => writer.commits.run(signal));
+    await postEach(writer, 'one', 'two', 'three');
     await damage((await location.files('/commits/')).at(-2)!);
     expect(await location.unpack()).toMatchObject({ log: (await liveLog()).slice(0, -2), lostCommits: 2 });
   });
@@ -236,7 +257,7 @@ describe('damage', () => {
   test.for(['/commits/', 'part-', 'backup.json'])('the server replaces a deleted %s file within the hour', async (part) => {
     const location = await newLocation();
     const writer = await location.open();
-    for (const text of ['one', 'two']) await ada.post(text).then(() => writer.commits.run(signal));
+    await postEach(writer, 'one', 'two');
     await rm((await location.files(part))[0]!);
     location.passDays(1 / 24);
     await writer.round();
@@ -335,6 +356,24 @@ describe('damage', () => {
     expect(await location.unpack()).toMatchObject({ missingImages: 0 });
   });
 
+  test('damage to the last copied commit does not keep a server from continuing its series', async () => {
+    const location = await newLocation();
+    const data = await freshData('damaged');
+    const first = await startWholeSystem({ data });
+    const [bo, cy] = await signUp(first.urls[0], 'bo', 'cy');
+    const writer = await location.open(first);
+    await bo.post('Zugzwang');
+    await writer.commits.run(signal);
+    await userClient(first.urls[0], 'cy', cy.token).post('not copied yet');
+    await first.caughtUp();
+    await first.stop();
+    for (const file of ['log/log.mdb', 'log/journal'].map((name) => join(data, name)))
+      await writeFile(file, (await readFile(file, 'latin1')).replaceAll('Zugzwang', '########'), 'latin1');
+
+    await location.open(await start(data));
+    expect(JSON.stringify((await location.unpack()).log)).toMatch(/Zugzwang.*not copied yet/);
+  });
+
   test('a location that was emptied is filled again', async () => {
     const location = await newLocation();
     const writer = await location.open();
@@ -346,6 +385,177 @@ describe('damage', () => {
     await location.open();
     expect((await location.unpack()).log).toEqual(await liveLog());
   });
+});
+
+describe('a file that is refused or stalls', () => {
+  const faults = ['refuse', 'stall'] as const;
+  const failing = (fault: Fault, method: BucketRequest['method'], part: string) => (request: BucketRequest) =>
+    request.method === method && request.key.includes(part) ? fault : undefined;
+
+  test.for(faults)('holds up no other image, is named in the status, and is copied later (%s)', async (fault) => {
+    const { bucket, location } = await newBucket();
+    const [early, late] = [await postImage(), await postImage()];
+    bucket.fault = failing(fault, 'PUT', `${early.id}.original`);
+    const writer = await location.open();
+    const latest = await postImage();
+    await writer.round();
+    for (const key of [`${early.id}.small`, `${late.id}.original`, `${latest.id}.original`])
+      expect(await location.files(key)).toHaveLength(1);
+    const progress = { startedAt: 0, ...writer.progress() };
+    await saveProgress(system.services.database, { location: bucket.url, holder: 'test', leaseMs: 0, progress });
+    const named = expect.stringMatching(`cannot copy the media file ${early.id}.original \\([\\d,]+ bytes\\): S3: `);
+    const status = await readContinuousBackup(system.services.database, system.node.log, systemClock);
+    expect(status).toMatchObject({ failure: named, warnings: [named] });
+
+    bucket.fault = () => undefined;
+    location.passDays(1 / 24);
+    await writer.round();
+    expect(writer.progress()).toMatchObject({ warnings: [], mediaWaitingSince: null });
+    expect(await location.unpack()).toMatchObject({ missingImages: 0 });
+  });
+
+  test.for(faults)('holds up neither the expiry of others nor the next full backup (%s)', async (fault) => {
+    const { bucket, location } = await newBucket();
+    const writer = await location.open();
+    await postEach(writer, 'one', 'two');
+    const [stuck] = await location.files('/commits/');
+    bucket.fault = failing(fault, 'DELETE', basename(stuck!));
+    for (const day of ['eight', 'sixteen']) {
+      location.passDays(8);
+      await ada.post(day);
+      await writer.round();
+    }
+    expect([await location.files('/commits/'), (await location.files('backup.json')).length]).toEqual([[stuck], 1]);
+    expect(writer.progress().warnings).toEqual([expect.stringContaining(`cannot delete the expired file commits/${basename(stuck!)}`)]);
+
+    // A new process does not know what is left.
+    bucket.fault = () => undefined;
+    expect([(await location.open()).progress().warnings, await location.files('/commits/')]).toEqual([[], []]);
+  });
+
+  test('holds up neither the check of other images nor a restore, and a full backup that stays unreadable is replaced', async () => {
+    const { bucket, location } = await newBucket();
+    const [first, second] = [(await postImage()).id, (await postImage()).id].toSorted();
+    const writer = await location.open();
+    await flipBit((await location.files(`${second}.original`))[0]!);
+    bucket.fault = failing('refuse', 'GET', `${first}.original`);
+    location.passDays(1);
+    await writer.round();
+    expect(writer.progress().warnings).toEqual([expect.stringContaining(`cannot check its copy of ${first}.original`)]);
+    expect(await location.unpack(bucket.url)).toMatchObject({ missingImages: 1, unreadFiles: [expect.stringContaining(first!)] });
+
+    const part = (await location.files('part-')).at(-1)!.slice(location.folder.length + 1);
+    bucket.fault = failing('stall', 'GET', part);
+    const restarted = await location.open();
+    expect(restarted.progress().warnings).toEqual([expect.stringContaining('part-00001 cannot be read')]);
+    location.passDays(1 / 24);
+    await restarted.round();
+    expect(restarted.progress().warnings).toEqual([]);
+    expect(await location.unpack(bucket.url)).toMatchObject({ log: await liveLog(), damagedFullBackups: [] });
+  });
+
+  test.for(seedsToRun(2))('leaves a backup that restores whole, and complete once the bucket has recovered (seed %i)', async (seed) => {
+    const { bucket, location } = await newBucket();
+    const dice = seededRandom(seed);
+    const writer = await location.open();
+    const tasks = [writer.commits, writer.media, writer.upkeep, writer.merger, writer.state, writer.checker];
+    bucket.fault = () => (['refuse', 'stall', 'drop'] as const)[Math.floor(dice.float() * 20)];
+    for (let step = 0; step < 8; step += 1) {
+      await (step % 4 === 0 ? postImage() : ada.post(`step ${step}`));
+      location.passDays(dice.float() < 0.2 ? 4 : 1 / 24);
+      for (const task of tasks) await task.run(signal).catch(() => undefined);
+    }
+    expect(await location.unpack()).toMatchObject({ lostCommits: 0, damagedFullBackups: [] });
+
+    bucket.fault = () => undefined;
+    location.passDays(1 / 24);
+    await writer.round();
+    await writer.merger.run(signal);
+    expect(writer.progress()).toMatchObject({ warnings: [], mediaWaitingSince: null });
+    expect(await location.unpack()).toMatchObject({ log: await liveLog(), missingImages: 0 });
+  });
+});
+
+describe('merging the files of commits', () => {
+  const isChange = ({ method, key }: BucketRequest) => (method === 'PUT' || method === 'DELETE') && key.endsWith('.gz');
+
+  test('can be killed at any step, and is finished by the next server', async () => {
+    const { bucket, location } = await newBucket();
+    await postEach(await location.open(), 'one', 'two', 'three', 'four');
+    for (let kills = 0; kills < 4; kills += 1) {
+      let changes = 0;
+      const { merger } = await location.open();
+      bucket.fault = (request) => (changes > 0 ? 'refuse' : void (isChange(request) && (changes += 1)));
+      await merger.run(signal).catch(() => undefined);
+      bucket.fault = () => undefined;
+      expect(await location.unpack()).toMatchObject({ log: await liveLog() });
+    }
+    expect(await location.files('/commits/')).toHaveLength(2);
+  });
+
+  test('does not disturb a restore that has listed the old files', async () => {
+    const { bucket, location } = await newBucket();
+    const writer = await location.open();
+    await postEach(writer, 'one', 'two', 'three');
+    let merged: Promise<void> | undefined;
+    bucket.fault = ({ method, key }) => {
+      if (method !== 'GET' || !key.includes('/commits/')) return undefined;
+      bucket.fault = () => undefined;
+      return (merged = writer.merger.run(signal));
+    };
+    expect(await location.unpack(bucket.url)).toMatchObject({ log: await liveLog(), lostCommits: 0 });
+    expect([merged !== undefined, (await location.files('/commits/')).length]).toEqual([true, 2]);
+  });
+
+  test('goes around a damaged file, names it, and deletes nothing for a merged file that is damaged', async () => {
+    const { bucket, location } = await newBucket();
+    const writer = await location.open();
+    await postEach(writer, 'one', 'two', 'three', 'four', 'five', 'six');
+    const originals = await location.files('/commits/');
+    await flipBit(originals[2]!);
+    bucket.fault = async ({ method, key }) => {
+      const path = join(location.folder, key);
+      if (method === 'GET' && key.includes('/commits/') && !originals.includes(path)) await truncate(path);
+    };
+    await writer.merger.run(signal);
+    expect(await location.files('/commits/')).toEqual(expect.arrayContaining(originals));
+
+    bucket.fault = () => undefined;
+    location.passDays(1 / 24);
+    await writer.merger.run(signal);
+    expect(await location.files('/commits/')).toEqual([expect.any(String), originals[2], expect.any(String), originals[5]]);
+    expect(writer.progress().notes).toContainEqual(
+      expect.stringContaining(`${basename(originals[2]!)} in the continuous backup is damaged`),
+    );
+    await writer.round();
+    expect(await location.unpack()).toMatchObject({ log: await liveLog(), lostCommits: 0 });
+  });
+});
+
+test('a bucket that forbids replacing and deleting gets every backup, is named as the cause, and is cleaned up after its lock', async () => {
+  const { bucket, location } = await newBucket();
+  bucket.isLocked = true;
+  const dropped = new Set<string>();
+  bucket.fault = ({ method, key }) => (method === 'PUT' && !dropped.has(key) && dropped.add(key) ? 'drop' : undefined);
+  await location.open();
+  const writer = await location.open();
+  for (const handle of ['lock1', 'lock2', 'lock3']) {
+    await signUp(system.urls[0], handle);
+    for (const task of [writer.commits, writer.state]) await task.run(signal);
+  }
+  const files = await location.files('.gz');
+  await writer.merger.run(signal);
+  expect(await location.files('.gz'), 'a merged file would be locked for longer').toEqual(files);
+  expect(writer.progress()).toMatchObject({ warnings: [], notes: [expect.stringContaining('has a lock')] });
+
+  location.passDays(8);
+  await writer.round();
+  expect(await location.unpack()).toMatchObject({ log: await liveLog() });
+  expect(writer.progress().warnings).toContainEqual(expect.stringMatching(/cannot delete the expired file full.*the bucket has a lock/));
+  bucket.isLocked = false;
+  location.passDays(1 / 24);
+  await writer.round();
+  expect([writer.progress().warnings, (await location.files('backup.json')).length]).toEqual([[], 1]);
 });
 
 describe('two servers', () => {

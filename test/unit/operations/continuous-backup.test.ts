@@ -1,30 +1,32 @@
-import { createHash } from 'node:crypto';
 import { execFileSync } from 'node:child_process';
 import { open, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { expect, test } from 'vitest';
 import { readConfig } from '../../../src/config/config.ts';
+import { prepareContent } from '../../../src/media/store/content.ts';
 import {
-  deleteIncompleteBackups,
   listFullBackups,
+  listIncompleteFiles,
   putFullBackup,
   readFullBackup,
 } from '../../../src/operations/continuous-backup/format/full-backups.ts';
 import { snapshotOf } from '../../../src/operations/continuous-backup/format/names.ts';
-import { findChain } from '../../../src/operations/continuous-backup/format/segments.ts';
+import { findChain, findChains } from '../../../src/operations/continuous-backup/format/chains.ts';
 import { checkBackupSetting } from '../../../src/operations/continuous-backup/setting.ts';
 import { collect } from '../../../src/operations/continuous-backup/store/backup-store.ts';
 import { openFolderStore } from '../../../src/operations/continuous-backup/store/folder-store.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 
 const mark = (commit: number, history = 'a') => ({ commit, hash: history.repeat(12) });
+const streamOf = (text: string) => () => Readable.from([Buffer.from(text)]);
 const segment = (after: number, last: number, history = 'a') => ({ after: mark(after), last: mark(last, history) });
 
 test('a chain of segments passes over repeated writes and the stray write of another history, and ends at a gap', () => {
   const segments = [segment(0, 5), segment(5, 6), segment(5, 8), segment(8, 11, 'b'), segment(8, 9), segment(9, 12), segment(13, 20)];
   expect(findChain(segments, 3)).toEqual([segment(0, 5), segment(5, 8), segment(8, 9), segment(9, 12)]);
   expect(findChain(segments, 12)).toEqual([]);
+  expect(findChains([...segments, segment(0, 9)], 0)).toEqual([[segment(0, 9), segment(9, 12)], [segment(13, 20)]]);
 });
 
 test('a full backup counts only once all its parts are written', async () => {
@@ -37,11 +39,10 @@ test('a full backup counts only once all its parts are written', async () => {
   };
   await expect(putFullBackup(failing, full, { file, mediaIds: [] }, 4)).rejects.toThrow('gone');
   expect(await listFullBackups(store)).toEqual([]);
-  await deleteIncompleteBackups(store);
-  expect(await collect(store.list(''))).toEqual([]);
+  expect(await listIncompleteFiles(store)).toEqual(await collect(store.list('')));
 
   await putFullBackup(store, full, { file, mediaIds: [] }, 4);
-  expect(await listFullBackups(store)).toEqual([full]);
+  expect([await listFullBackups(store), await listIncompleteFiles(store)]).toEqual([[full], []]);
   const parts: string[] = [];
   await readFullBackup(store, full, (chunk) => void parts.push(chunk.toString()));
   expect(parts).toEqual(['ten ', 'byte', 's!']);
@@ -49,7 +50,7 @@ test('a full backup counts only once all its parts are written', async () => {
 
 test('a folder refuses content that differs from its checksum, or that would take the reserved space', async () => {
   const folder = await tempDir();
-  const content = { bytes: 5, sha256: createHash('sha256').update('sound').digest('hex'), read: () => Readable.from([Buffer.from('sou')]) };
+  const content = { ...(await prepareContent(streamOf('sound'))), read: streamOf('sou') };
   await expect(openFolderStore(folder, {}).put('a/b', content)).rejects.toThrow('changed while it was being copied');
   await expect(openFolderStore(folder, { reservedBytes: 2 ** 60 }).put('a/b', Buffer.from('x'))).rejects.toThrow('nearly full');
   expect(await collect(openFolderStore(folder, {}).list(''))).toEqual([]);

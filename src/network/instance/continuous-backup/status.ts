@@ -14,6 +14,7 @@ export interface ContinuousBackupStatus {
   readonly soundAt: string | null;
   readonly fullBackupAt: string | null;
   readonly stateTablesAt: string | null;
+  /** Also set if only single files fail. */
   readonly failure: string | null;
   /** For `starling status`: the failure, a lag that is too long, or damage. */
   readonly warnings: readonly string[];
@@ -37,14 +38,16 @@ export async function readContinuousBackup(db: Queryable, log: Log, clock: Pick<
   const lagMs = Math.max(0, now - missingSince);
   const state = fullBackupAt ? `is ${Math.round(lagMs / 1000)} seconds behind` : 'has no full backup yet';
   const cause = progress.mediaWaitingSince === missingSince ? ', because it is still copying media' : '';
-  const warning = failure === null ? lagMs > limits.backupLagWarningMs && `${state}${cause}` : `is failing, and ${state}: ${failure}`;
+  // A server that could not begin has not seen what the location has.
+  const failing = fullBackupAt === undefined ? `is failing: ${failure}` : `is failing, and ${state}: ${failure}`;
+  const warning = failure === null ? lagMs > limits.backupLagWarningMs && `${state}${cause}` : failing;
   return {
     location,
     lagSeconds: lagMs / 1000,
     soundAt: toIso(fullBackupAt && now - lagMs),
     fullBackupAt: toIso(fullBackupAt),
     stateTablesAt: toIso(stateTablesAt),
-    failure,
+    failure: failure ?? warnings[0] ?? null,
     warnings: [warning, ...warnings, describeDamage(mediaCheck)].flatMap((text) =>
       text ? `the continuous backup to ${location} ${text}` : [],
     ),

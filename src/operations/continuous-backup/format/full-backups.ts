@@ -2,9 +2,10 @@ import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { limits } from '../../../config/limits.ts';
-import { digestOf, type Digest } from '../../../media/digest.ts';
+import type { Digest } from '../../../media/digest.ts';
+import { prepareContent } from '../../../media/store/content.ts';
 import { OperationFailed } from '../../runtime/operation-failed.ts';
-import { collect, deleteAll, type BackupStore } from '../store/backup-store.ts';
+import { collect, ifUnreadable, type BackupStore } from '../store/backup-store.ts';
 import { putLines, readLines } from './gzip.ts';
 import { putJson, readJson } from './json.ts';
 import { listSnapshots, type Snapshot } from './names.ts';
@@ -19,6 +20,9 @@ const partName = (full: Snapshot, index: number): string => `${fullFolder(full)}
 /** The complete ones, newest first. */
 export const listFullBackups = (store: BackupStore): Promise<Snapshot[]> => listSnapshots(store, 'full', '/backup.json');
 
+/** Also those that have lost their index. */
+export const listSalvageableBackups = (store: BackupStore): Promise<Snapshot[]> => listSnapshots(store, 'full', '/part-00001');
+
 export async function putFullBackup(
   store: BackupStore,
   full: Snapshot,
@@ -28,10 +32,9 @@ export async function putFullBackup(
   const { size } = await stat(file);
   const parts: Digest[] = [];
   for (let start = 0; start < size; start += partBytes) {
-    const read = () => createReadStream(file, { start, end: start + partBytes - 1 });
-    const digest = await digestOf(read());
-    await store.put(partName(full, parts.length), { ...digest, read });
-    parts.push(digest);
+    const content = await prepareContent(() => createReadStream(file, { start, end: start + partBytes - 1 }));
+    await store.put(partName(full, parts.length), content);
+    parts.push({ bytes: content.bytes, sha256: content.sha256 });
   }
   await putLines(store, mediaListName(full), [...mediaIds]);
   await putJson(store, indexName(full), { parts });
@@ -49,14 +52,34 @@ export async function readFullBackup(
   const { parts } = (await readJson<{ parts: Digest[] }>(store, indexName(full))) ?? {};
   if (parts === undefined) throw damaged(indexName(full));
   const totalBytes = parts.reduce((sum, { bytes }) => sum + bytes, 0);
-  for (const [index, { sha256 }] of parts.entries()) {
-    const hash = createHash('sha256');
-    for await (const chunk of (await store.open(partName(full, index))) ?? []) {
-      hash.update(chunk);
-      await write(chunk, totalBytes);
-    }
-    if (hash.digest('hex') !== sha256) throw damaged(partName(full, index));
+  for (const [index, { sha256 }] of parts.entries())
+    if ((await readPart(store, partName(full, index), (chunk) => write(chunk, totalBytes))) !== sha256)
+      throw damaged(partName(full, index));
+}
+
+/** Passes whatever is left of the backup file to `write`. Yields the names of the files that are missing or damaged. */
+export async function* salvageFullBackup(
+  store: BackupStore,
+  full: Snapshot,
+  write: (chunk: Buffer) => Promise<void>,
+): AsyncGenerator<string> {
+  const { parts } = (await readJson<{ parts: Digest[] }>(store, indexName(full)).catch(ifUnreadable)) ?? {};
+  if (parts === undefined) yield indexName(full);
+  const count = parts?.length ?? (await collect(store.list(`${fullFolder(full)}part-`))).length;
+  for (let index = 0; index < count; index += 1) {
+    const sha256 = await readPart(store, partName(full, index), write);
+    if (parts && sha256 !== parts[index]!.sha256) yield partName(full, index);
   }
+}
+
+/** Returns its SHA-256. */
+async function readPart(store: BackupStore, name: string, write: (chunk: Buffer) => Promise<void> | void): Promise<string> {
+  const hash = createHash('sha256');
+  for await (const chunk of (await store.open(name)) ?? []) {
+    hash.update(chunk);
+    await write(chunk);
+  }
+  return hash.digest('hex');
 }
 
 /** Compares only their sizes. */
@@ -72,13 +95,13 @@ export const isDamagedBackup = (error: unknown): error is OperationFailed =>
 
 export const readMediaList = (store: BackupStore, full: Snapshot): Promise<string[] | undefined> => readLines(store, mediaListName(full));
 
-export async function deleteFullBackup(store: BackupStore, full: Snapshot): Promise<void> {
-  await store.delete(indexName(full));
-  await deleteAll(store, fullFolder(full));
+/** The index comes first, so that a deletion in this order never leaves a backup that looks complete. */
+export async function listFilesOf(store: BackupStore, full: Snapshot): Promise<string[]> {
+  return [...new Set([indexName(full), ...(await collect(store.list(fullFolder(full))))])];
 }
 
-/** Deletes what an interrupted upload or deletion has left. */
-export async function deleteIncompleteBackups(store: BackupStore): Promise<void> {
+/** What an interrupted upload or deletion has left. */
+export async function listIncompleteFiles(store: BackupStore): Promise<string[]> {
   const names = new Set(await collect(store.list('full/')));
-  for (const name of names) if (!names.has(name.replace(/[^/]*$/, 'backup.json'))) await store.delete(name);
+  return [...names].filter((name) => !names.has(name.replace(/[^/]*$/, 'backup.json')));
 }

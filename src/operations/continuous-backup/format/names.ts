@@ -8,7 +8,7 @@ import type { BackupStore } from '../store/backup-store.ts';
 //           full/TIME_MARK/part-00001 …        an ordinary backup file without media, cut into parts
 //                          media.gz            the ids of the site's media at that time
 //                          backup.json         the checksums of the parts; without it, the folder does not count
-//           commits/MARK_MARK.gz               the commits after the first mark, up to the second
+//           commits/MARK_MARK.gz               the commits after the first mark, up to the second; small ones are merged later
 //           state/TIME_MARK.gz                 the state tables
 //           media/KE/KEY_SHA256_BYTES_TIME     a media file
 //

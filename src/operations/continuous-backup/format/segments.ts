@@ -1,3 +1,4 @@
+import { Readable } from 'node:stream';
 import { decodeCommit, toEnvelope } from '../../../events/codec.ts';
 import type { RecordedCommit } from '../../../events/event-log.ts';
 import { eventTypes } from '../../../network/events.ts';
@@ -5,10 +6,18 @@ import type { BackupStore } from '../store/backup-store.ts';
 import { readLines } from './gzip.ts';
 import { formatMark, markOf, markPattern, parseMark, type Mark } from './names.ts';
 
-/** A file of consecutive commits, one on each line. Segments overlap if a write was repeated after its response was lost. */
+/**
+ * A file of consecutive commits, one on each line. Segments overlap during a merge, and if a write was repeated after its response was
+ * lost. A merge can replace a segment that you have just listed, so list them again before you conclude that one is missing.
+ */
 export interface Segment {
   readonly after: Mark;
   readonly last: Mark;
+}
+
+export interface SegmentContent {
+  readonly lines: readonly string[];
+  readonly commits: readonly RecordedCommit[];
 }
 
 export const segmentName = ({ after, last }: Segment): string => `commits/${formatMark(after)}_${formatMark(last)}.gz`;
@@ -16,10 +25,15 @@ const namePattern = new RegExp(String.raw`^commits/(${markPattern})_(${markPatte
 
 export const formatCommit = (commit: RecordedCommit): string => JSON.stringify(toEnvelope(commit, eventTypes));
 
+export function parseSegmentName(name: string): Segment | undefined {
+  const [, after, last] = namePattern.exec(name) ?? [];
+  return last === undefined ? undefined : { after: parseMark(after!), last: parseMark(last) };
+}
+
 export async function* scanSegments(store: BackupStore): AsyncGenerator<Segment> {
   for await (const name of store.list('commits/')) {
-    const [, after, last] = namePattern.exec(name) ?? [];
-    if (last !== undefined) yield { after: parseMark(after!), last: parseMark(last) };
+    const segment = parseSegmentName(name);
+    if (segment) yield segment;
   }
 }
 
@@ -34,30 +48,17 @@ export async function listSegments(store: BackupStore, commit: number): Promise<
  * Returns undefined if the file is missing or damaged.
  * @throws {LogCorrupt} if a newer version has written it.
  */
-export async function readSegment(store: BackupStore, segment: Segment): Promise<RecordedCommit[] | undefined> {
+export async function readSegment(store: BackupStore, segment: Segment): Promise<SegmentContent | undefined> {
   const lines = await readLines(store, segmentName(segment));
   if (lines?.length !== segment.last.commit - segment.after.commit) return undefined;
   const commits = lines.map((line, index) => decodeCommit(Buffer.from(line), segment.after.commit + 1 + index, eventTypes));
-  return markOf(commits.at(-1)!).hash === segment.last.hash ? commits : undefined;
+  return markOf(commits.at(-1)!).hash === segment.last.hash ? { lines, commits } : undefined;
 }
 
-/** Returns the linked segments that lead furthest from commit number `commit`. The first one may begin before it. */
-export function findChain(segments: readonly Segment[], commit: number): Segment[] {
-  interface Route {
-    readonly segment: Segment;
-    readonly next: Route | undefined;
-    readonly end: number;
-  }
-  const bestAfter = new Map<string, Route>();
-  let best: Route | undefined;
-  for (const segment of segments.toSorted((a, b) => b.after.commit - a.after.commit)) {
-    const next = bestAfter.get(formatMark(segment.last));
-    const route = { segment, next, end: next?.end ?? segment.last.commit };
-    const start = formatMark(segment.after);
-    if (route.end > (bestAfter.get(start)?.end ?? 0)) bestAfter.set(start, route);
-    if (segment.after.commit <= commit && commit < segment.last.commit && route.end > (best?.end ?? 0)) best = route;
-  }
-  const chain: Segment[] = [];
-  for (let route = best; route; route = route.next) chain.push(route.segment);
-  return chain;
+/** Hides the latency of S3. */
+const concurrency = 16;
+
+/** Runs `read` for several segments at once, and yields the results in order. */
+export function readAhead<T>(segments: readonly Segment[], read: (segment: Segment) => Promise<T>): AsyncIterable<[Segment, T]> {
+  return Readable.from(segments).map(async (segment: Segment) => [segment, await read(segment)], { concurrency });
 }

@@ -1,6 +1,6 @@
 import type { StoreAddress } from '../../../config/addresses/media-store.ts';
 import type { Random } from '../../../platform/random.ts';
-import { collect, type BackupStore } from '../store/backup-store.ts';
+import { collect, ifUnreadable, type BackupStore } from '../store/backup-store.ts';
 import { openBackupStore, subfolder, type StoreOptions } from '../store/open-store.ts';
 import { listFullBackups } from './full-backups.ts';
 import { putJson, readJson } from './json.ts';
@@ -61,7 +61,7 @@ export interface SeriesSummary extends Series {
 }
 
 export async function summarize(series: Series): Promise<SeriesSummary> {
-  const [record, fullBackups] = [await readRecord(series.store), await listFullBackups(series.store)];
+  const [record, fullBackups] = [await readRecord(series.store).catch(ifUnreadable), await listFullBackups(series.store)];
   let lastCopied: Mark | undefined;
   for await (const { last } of scanSegments(series.store)) lastCopied = laterOf(lastCopied, last);
   return { ...series, record, fullBackups, lastCopied, end: laterOf(lastCopied, fullBackups[0]?.mark) };

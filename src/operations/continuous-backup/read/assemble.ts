@@ -13,7 +13,7 @@ import { readCommits } from '../../log-copy/read-commits.ts';
 import type { OperationContext } from '../../runtime/context.ts';
 import { OperationFailed } from '../../runtime/operation-failed.ts';
 import { isDamagedBackup, readFullBackup } from '../format/full-backups.ts';
-import { listSegments } from '../format/segments.ts';
+import { UnreadableFile } from '../store/backup-store.ts';
 import { appendSegments } from './commits.ts';
 import { eraseAgain } from './erase-again.ts';
 import type { ContinuousBackup } from './location.ts';
@@ -29,17 +29,18 @@ type Options = UnpackOptions & { readonly operation: OperationContext };
  */
 export async function assembleBackup(backup: ContinuousBackup, folder: string, options: Options): Promise<UnpackedBackup> {
   const { store } = backup;
-  const { operation, logger, wantsImage = () => true } = options;
+  const { operation, logger } = options;
   const { full, unpacked, damaged } = await unpackFirstSound(backup, folder, options);
   // These come first, because a running server replaces them every minute.
-  const stateCopies = await downloadState(store, full, folder);
-  const segments = await listSegments(store, full.mark.commit);
+  const unreadFiles: string[] = [];
+  const onUnreadable = ({ message }: UnreadableFile) => void unreadFiles.push(message);
+  const stateCopies = await downloadState(store, full, folder, onUnreadable);
 
   const file = { eventTypes, directory: folder, random: systemRandom, logger };
   const original = await openLmdbLog({ ...file, readOnly: true });
   await original.close();
   const extended = await openLmdbImport({ ...file, source: original });
-  await appendSegments(extended, store, segments, operation)
+  await appendSegments(extended, store, backup.end!.commit, operation)
     .then(() => extended.finish())
     .finally(() => extended.close());
 
@@ -59,8 +60,9 @@ export async function assembleBackup(backup: ContinuousBackup, folder: string, o
     // The log decides, because the location still has the files of erased images for a while.
     const posted = await listPostedImages(log, operation);
     const { sessions, uploads } = await settleUploads(folder, posted);
-    const ids = new Set([...posted.keys()].filter(wantsImage));
-    const images = await downloadMedia([store, ...backup.relatives.map((series) => series.store)], ids, folder, operation);
+    const ids = new Set(posted.keys());
+    const stores = [store, ...backup.relatives.map((series) => series.store)];
+    const images = await downloadMedia(stores, ids, folder, operation, onUnreadable);
     // Other images were cleaned up after their posts had been deleted.
     const isExpected = (id: string) => uploads.has(id) || posted.get(id)! >= stateTime;
     const tail = (await log.tail())!;
@@ -76,6 +78,7 @@ export async function assembleBackup(backup: ContinuousBackup, folder: string, o
       folder: nameOfStore(backup.address),
       stateTablesAt: new Date(stateTime).toISOString(),
       damagedFullBackups: damaged,
+      unreadFiles,
       lostCommits: Math.max(0, backup.end!.commit - log.commitCount),
       missingImages: [...ids].filter((id) => !images.has(id) && isExpected(id)).length,
       predatesErasure: predatesErasure && !repeatsErasure,
@@ -89,6 +92,7 @@ export async function assembleBackup(backup: ContinuousBackup, folder: string, o
 async function unpackFirstSound({ store, address, fullBackups }: ContinuousBackup, folder: string, options: Options) {
   const path = join(folder, 'download.tar.gz');
   const damaged: string[] = [];
+  let code: 'BACKUP_DAMAGED' | 'BACKUP_UNAVAILABLE' = 'BACKUP_DAMAGED';
   for (const full of fullBackups) {
     try {
       const file = await open(path, 'w', 0o600);
@@ -101,13 +105,14 @@ async function unpackFirstSound({ store, address, fullBackups }: ContinuousBacku
       await rm(path);
       return { full, unpacked, damaged };
     } catch (error) {
-      if (!isDamagedBackup(error)) throw error;
+      if (!isDamagedBackup(error) && !(error instanceof UnreadableFile)) throw error;
+      if (error instanceof UnreadableFile) code = 'BACKUP_UNAVAILABLE';
       damaged.push(error.message);
       await rm(folder, { recursive: true });
       await mkdir(folder, { mode: 0o700 });
     }
   }
-  throw new OperationFailed('BACKUP_DAMAGED', `${nameOfStore(address)} has no sound full backup: ${damaged.join('; ')}`);
+  throw new OperationFailed(code, `${nameOfStore(address)} has no usable full backup: ${damaged.join('; ')}`);
 }
 
 /** Maps the id of each image that has not been erased to the time of its last use. */

@@ -9,25 +9,30 @@ import { sessionsState } from '../../../network/state-tables.ts';
 import { savedSessionsName } from '../../backup/saved-sessions.ts';
 import { formatRow, readRows } from '../../backup/saved-tables.ts';
 import { isInLog, type Snapshot } from '../format/names.ts';
-import { listStateCopies, stateName } from '../format/state-copies.ts';
-import type { BackupStore } from '../store/backup-store.ts';
+import { listStateCopies, stateCopiesKept, stateName } from '../format/state-copies.ts';
+import { UnreadableFile, type BackupStore } from '../store/backup-store.ts';
 
 export interface DownloadedState extends Snapshot {
   readonly file: string;
 }
 
-/** Downloads the sound copies that are newer than the full backup, newest first. */
-export async function downloadState(store: BackupStore, full: Snapshot, folder: string): Promise<DownloadedState[]> {
+/** Downloads the newest sound copies that are newer than the full backup, newest first. A bucket with a lock has many more. */
+export async function downloadState(
+  store: BackupStore,
+  full: Snapshot,
+  folder: string,
+  onUnreadable: (error: UnreadableFile) => void,
+): Promise<DownloadedState[]> {
   const found: DownloadedState[] = [];
-  for (const copy of await listStateCopies(store)) {
-    const content = copy.time > full.time || copy.mark.commit > full.mark.commit ? await store.open(stateName(copy)) : undefined;
-    if (content === undefined) continue;
+  const copies = (await listStateCopies(store)).filter(({ time, mark }) => time > full.time || mark.commit > full.mark.commit);
+  for (const copy of copies.slice(0, 2 * stateCopiesKept)) {
     const [file, gunzip] = [join(folder, `${copy.id}.ndjson`), createGunzip()];
     try {
-      await pipeline(content, gunzip, createWriteStream(file, { mode: 0o600 }));
+      await pipeline((await store.open(stateName(copy))) ?? [], gunzip, createWriteStream(file, { mode: 0o600 }));
       if (gunzip.bytesWritten > 0) found.push({ ...copy, file });
     } catch (cause) {
-      if (!(cause as NodeJS.ErrnoException).code?.startsWith('Z_')) throw cause;
+      if (cause instanceof UnreadableFile) onUnreadable(cause);
+      else if (!(cause as NodeJS.ErrnoException).code?.startsWith('Z_')) throw cause;
       await rm(file, { force: true });
     }
   }

@@ -1,10 +1,12 @@
 import { createHash } from 'node:crypto';
 import { mkdir, open, readdir, rename, rm, rmdir, stat, type FileHandle } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { Readable } from 'node:stream';
 import { freeBytes } from '../../../platform/disk/disk-space.ts';
 import { syncPath } from '../../../platform/disk/sync-path.ts';
 import { Semaphore } from '../../../platform/semaphore.ts';
-import { temporaryFolder, type BackupStore, type StreamedContent } from './backup-store.ts';
+import type { StreamedContent } from '../../../media/store/content.ts';
+import { temporaryFolder, type BackupStore } from './backup-store.ts';
 import { systemRandom } from '../../../platform/random.ts';
 
 export interface FolderOptions {
@@ -76,6 +78,8 @@ export function openFolderStore(folder: string, { signal, reservedBytes = 0 }: F
         left -= bytesRead;
         yield buffer.subarray(0, bytesRead);
       }
+    } catch (error) {
+      if (!isBadDisk(error)) throw error;
     } finally {
       cleanUp(() => file.close());
     }
@@ -114,13 +118,18 @@ export function openFolderStore(folder: string, { signal, reservedBytes = 0 }: F
       }
     },
     async open(name) {
-      const file = await run(() => openFile(join(folder, name), 'r').catch(ifMissing));
-      return file && readChunks(file);
+      try {
+        const file = await run(() => openFile(join(folder, name), 'r').catch(ifMissing));
+        return file && readChunks(file);
+      } catch (error) {
+        if (!isBadDisk(error)) throw error;
+        return Readable.from([]);
+      }
     },
     list,
     async *listSizes(start) {
       for await (const name of list(start)) {
-        const found = await run(() => stat(join(folder, name)).catch(ifMissing));
+        const found = await run(() => stat(join(folder, name)).catch((error) => (isBadDisk(error) ? { size: 0 } : ifMissing(error))));
         if (found) yield [name, found.size];
       }
     },
@@ -134,6 +143,7 @@ export function openFolderStore(folder: string, { signal, reservedBytes = 0 }: F
         let parent = dirname(join(folder, name));
         if (parent === folder) await removeIfEmpty(join(folder, temporaryFolder));
         while (parent.startsWith(folder) && (await removeIfEmpty(parent))) parent = dirname(parent);
+        return true;
       }),
   };
 }
@@ -143,6 +153,8 @@ const removeIfEmpty = (path: string): Promise<boolean> =>
     () => true,
     () => false,
   );
+
+const isBadDisk = (error: unknown): boolean => (error as NodeJS.ErrnoException).code === 'EIO';
 
 function ifMissing(cause: NodeJS.ErrnoException): undefined {
   if (cause.code !== 'ENOENT') throw cause;

@@ -1,4 +1,5 @@
 import { limits } from '../../../config/limits.ts';
+import { unlessDamaged } from '../../../network/instance/damage/damage.ts';
 import { isInLog, markAt, type Mark } from '../format/names.ts';
 import {
   describeEnd,
@@ -77,8 +78,9 @@ export async function findContainedSeries({ log, location }: ContinuousSource, o
   for (const series of await listSeries(location, options)) {
     const isOfLog = isSeriesOfLog(series.name, log.id);
     if (!isOfLog && !(await isOfSite(series, log.namespace))) continue;
-    const summary = await summarize(series);
-    if (summary.end && !(await isInLog(log, summary.end))) continue;
+    const summary = await (isOfLog ? summarize(series) : summarize(series).catch(() => undefined));
+    // Damage to a commit that is already copied must not hold up the later ones.
+    if (!summary || (summary.end && !(await unlessDamaged(isInLog(log, summary.end), isOfLog)))) continue;
     if (isOfLog) return { own: summary, contained };
     contained.push(summary);
   }

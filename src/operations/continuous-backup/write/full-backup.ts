@@ -3,11 +3,12 @@ import { limits } from '../../../config/limits.ts';
 import { exists } from '../../../platform/disk/exists.ts';
 import { lastCompletion } from '../../../network/instance/erasure/state.ts';
 import { createBackup } from '../../backup/create-backup.ts';
-import { deleteIncompleteBackups, putFullBackup } from '../format/full-backups.ts';
+import { listIncompleteFiles, putFullBackup } from '../format/full-backups.ts';
 import { markAt, snapshotOf, type Snapshot } from '../format/names.ts';
 import { openBackupStore } from '../store/open-store.ts';
 import type { Claim } from './claim.ts';
 import { listUsedMedia } from './media.ts';
+import { startPass } from './pass.ts';
 import { renewalMarkerOf, stagingFile, type ContinuousSource } from './source.ts';
 import { readDamage } from '../../../network/instance/damage/record.ts';
 
@@ -40,7 +41,7 @@ export async function addFullBackup(source: ContinuousSource, claim: Claim, sign
       if (!signal.aborted)
         await claim
           .confirm()
-          .then(() => deleteIncompleteBackups(claim.store))
+          .then(async () => startPass(claim, signal).deleteEach('incomplete', await listIncompleteFiles(claim.store)))
           .catch(() => undefined);
       throw error;
     });

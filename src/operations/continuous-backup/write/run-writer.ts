@@ -1,9 +1,9 @@
 import { setMaxListeners } from 'node:events';
 import { limits } from '../../../config/limits.ts';
 import type { BackupProgress } from '../../../network/instance/continuous-backup/table.ts';
-import { printableReason } from '../../../network/instance/health/describe.ts';
 import { settlesWithin } from '../../../platform/clock.ts';
 import { ClaimLost } from './claim.ts';
+import { explain } from './explain.ts';
 import type { ContinuousSource } from './source.ts';
 import { openWriter, type Writer } from './writer.ts';
 
@@ -34,7 +34,7 @@ export function runWriter(source: ContinuousSource): RunningWriter {
     failures.set(task, reason);
   }
 
-  async function runTasks({ commits, media, state, upkeep, checker }: Writer): Promise<void> {
+  async function runTasks({ commits, media, state, upkeep, merger, checker }: Writer): Promise<void> {
     const ended = new AbortController();
     const { signal } = ended;
     if (stopping.signal.aborted) ended.abort();
@@ -68,7 +68,10 @@ export function runWriter(source: ContinuousSource): RunningWriter {
         finish(media),
       ),
       loop('copy the state tables', upkeepIntervalMs, stateMs, () => state.run(closed.signal)).then(() => finish(state)),
-      loop('renew the full backup', upkeepIntervalMs, limits.backupUpkeepIntervalMs, () => upkeep.run(signal)),
+      loop('renew the full backup', upkeepIntervalMs, limits.backupUpkeepIntervalMs, () =>
+        upkeep.run(signal).finally(() => merger.run(signal)),
+      ),
+      loop('copy the media again', upkeepIntervalMs, limits.backupUpkeepIntervalMs, () => media.retry(signal)),
       loop('check the copied media', upkeepIntervalMs, limits.backupUpkeepIntervalMs, () => checker.run(signal)),
     ]);
     if (signal.reason instanceof ClaimLost) throw signal.reason;
@@ -97,13 +100,4 @@ export function runWriter(source: ContinuousSource): RunningWriter {
       await running;
     },
   };
-}
-
-export function explain(error: unknown): string {
-  const { code, message, path = 'the folder' } = error as NodeJS.ErrnoException;
-  if (code === 'ENOSPC' || code === 'EDQUOT') return 'the disk is full: free some space, or lower STARLING_BACKUP_DAYS';
-  if (code === 'EACCES') return `the user that Starling runs as has no permission for ${path}`;
-  if (code === 'EEXIST') return `${path} may be a link to a folder that does not exist: create that, or mount its disk`;
-  if (code === 'EROFS') return 'the folder is read-only: under systemd, add it to ReadWritePaths';
-  return printableReason(message);
 }

@@ -3,12 +3,12 @@ import { open, rm } from 'node:fs/promises';
 import { pipeline } from 'node:stream/promises';
 import { createGzip } from 'node:zlib';
 import { limits } from '../../../config/limits.ts';
-import { digestOf } from '../../../media/digest.ts';
+import { prepareContent } from '../../../media/store/content.ts';
 import { freeBytes } from '../../../platform/disk/disk-space.ts';
 import { saveUploads } from '../../backup/saved-images.ts';
 import { saveSessions, savedSessionsName } from '../../backup/saved-sessions.ts';
 import { markAt, snapshotOf } from '../format/names.ts';
-import { listStateCopies, stateName } from '../format/state-copies.ts';
+import { listStateCopies, stateCopiesKept, stateName } from '../format/state-copies.ts';
 import type { Claim } from './claim.ts';
 import { stagingFile, type ContinuousSource } from './source.ts';
 
@@ -20,11 +20,18 @@ export interface StateCopier {
   run(signal: AbortSignal): Promise<number>;
 }
 
-/** The newest copy may refer to commits that never reach the backup. */
-const copiesKept = 2;
+/** A bucket with a lock refuses all the younger copies too. */
+const failedDeletionsMax = 3;
 
 export function createStateCopier({ database, log, clock, dataDirectory }: ContinuousSource, claim: Claim): StateCopier {
   let last: { readonly time: number; readonly sha256: string } | undefined;
+
+  /** A copy that stays does no harm until it expires, and the expiry reports it. */
+  async function deleteOlderCopies(): Promise<void> {
+    let failures = 0;
+    for (const older of (await listStateCopies(claim.store)).slice(stateCopiesKept).toReversed())
+      if (failures < failedDeletionsMax) await claim.store.delete(stateName(older)).catch(() => (failures += 1));
+  }
 
   async function copy(rowsFile: string, packedFile: string, signal: AbortSignal): Promise<number> {
     if ((await freeBytes(dataDirectory)) < limits.backupFreeBytesMin) throw new Error('the disk of the data directory is nearly full');
@@ -34,15 +41,14 @@ export function createStateCopier({ database, log, clock, dataDirectory }: Conti
     await saveUploads(database, rowsFile, undefined);
     const mark = (await markAt(log, (await log.tail())!.position.commit))!;
     await pipeline(createReadStream(rowsFile), createGzip(), createWriteStream(packedFile, { mode: 0o600 }), { signal });
-    const read = () => createReadStream(packedFile);
-    const digest = await digestOf(read());
-    if (digest.sha256 !== last?.sha256) {
+    const content = await prepareContent(() => createReadStream(packedFile));
+    if (content.sha256 !== last?.sha256) {
       await claim.confirm();
-      await claim.store.put(stateName(snapshotOf(time, mark)), { ...digest, read });
-      for (const older of (await listStateCopies(claim.store)).slice(copiesKept)) await claim.store.delete(stateName(older));
+      await claim.store.put(stateName(snapshotOf(time, mark)), content);
+      await deleteOlderCopies();
     }
-    last = { time, sha256: digest.sha256 };
-    return limits.backupStateIntervalMs * Math.max(1, digest.bytes / limits.backupStateBytesPerInterval);
+    last = { time, sha256: content.sha256 };
+    return limits.backupStateIntervalMs * Math.max(1, content.bytes / limits.backupStateBytesPerInterval);
   }
 
   return {

@@ -1,93 +1,131 @@
-import { limits } from '../../../config/limits.ts';
 import { nameOfStore } from '../../../config/addresses/media-store.ts';
-import { deleteIncompleteBackups, listFullBackups } from '../format/full-backups.ts';
+import { isRefusal, VersionKept } from '../../../media/store/s3-versions.ts';
+import { unlessDamaged } from '../../../network/instance/damage/damage.ts';
+import { listFullBackups, listIncompleteFiles } from '../format/full-backups.ts';
 import { isInLog, type Snapshot } from '../format/names.ts';
-import { createInspector } from './inspect.ts';
+import { FileLocked } from '../store/backup-store.ts';
 import type { Claim } from './claim.ts';
 import type { CommitCopier } from './commits.ts';
 import { expireBackups, isExpired } from './expire.ts';
 import { addFullBackup, isRenewalDue } from './full-backup.ts';
+import type { Inspector } from './inspect.ts';
 import type { MediaCopier } from './media.ts';
 import { deleteSeries, reviewOtherSeries } from './other-series.ts';
+import { startPass, type Pass } from './pass.ts';
+import { createSchedule } from './schedule.ts';
 import type { ContinuousSource } from './source.ts';
-import { isRefusal } from '../../../media/store/s3-versions.ts';
 
 /** Renews the full backup, notices missing or damaged files and deletes expired ones. A run that has nothing to do sends no request. */
 export interface Upkeep {
   /** Null if there is none from which a restore reaches the last copied commit. Undefined if that is not known yet. */
   fullBackup(): Snapshot | null | undefined;
   notes(): readonly string[];
-  /** Set while the location keeps expired files. */
-  warning(): string | undefined;
+  /** Those of the last check. */
+  problems(): readonly string[];
   run(signal: AbortSignal): Promise<void>;
+}
+
+interface Tasks {
+  readonly commits: CommitCopier;
+  readonly media: MediaCopier;
+  readonly inspector: Inspector;
 }
 
 const keptForMedia =
   'has expired and may contain erased content, but is kept until this server has backed up all media, or you have repaired them';
+const lockedRecord =
+  'the bucket of the continuous backup has a lock, which keeps the server from renewing its sign of life. The backup works, but give any other copy of the site another location';
 
-export function createUpkeep(source: ContinuousSource, claim: Claim, commits: CommitCopier, media: MediaCopier): Upkeep {
+export function createUpkeep(source: ContinuousSource, claim: Claim, { commits, media, inspector }: Tasks): Upkeep {
   const { log, clock, logger } = source;
   const { store } = claim;
-  const inspector = createInspector(store);
+  const schedule = createSchedule(clock);
   let full: Snapshot | null | undefined;
-  let checkedAt = -Infinity;
   let notes: readonly string[] = [];
+  let problems: readonly string[] = [];
+  /** The backups that had expired when the newest one was last read back. Those that a lock keeps need not cause that every hour. */
+  let condemned: readonly string[] = [];
+  /** A process that has just started cannot know what its predecessor has left. */
+  let mayHaveExpiredFiles: boolean | undefined;
   let mayHaveOldVersions = true;
-  let warning: string | undefined;
 
   async function findNewestOwn(all: readonly Snapshot[]): Promise<Snapshot | null> {
-    for (const candidate of all) if (await isInLog(log, candidate.mark)) return candidate;
+    for (const candidate of all) if (await unlessDamaged(isInLog(log, candidate.mark), true)) return candidate;
     return null;
   }
 
-  /** A missing permission must not stop the full backups. */
-  async function eraseOldVersions(): Promise<void> {
+  /** Returns a problem. A lock that ends within the retention period is none. */
+  async function eraseOldVersions(): Promise<string | undefined> {
     try {
       await store.eraseOldVersions?.();
-      [mayHaveOldVersions, warning] = [false, undefined];
+      mayHaveOldVersions = false;
     } catch (error) {
       if (!isRefusal(error)) throw error;
-      warning = `keeps expired and erased content: ${error.message}`;
+      const isOverdue = !(error instanceof VersionKept) || clock.now() - error.writtenAt > source.retentionMs;
+      if (isOverdue) return `keeps expired and erased content: ${error.message}`;
     }
+    return undefined;
   }
 
-  async function check(): Promise<void> {
+  /** Sets `full`. Returns it only if it was read back, which must precede every deletion. */
+  async function inspect(newest: Snapshot | null, expired: readonly string[], pass: Pass): Promise<Snapshot | null> {
+    const isThorough = expired.some((id) => !condemned.includes(id));
+    const result = await pass.attempt('check its full backup, so nothing expires', async () => ({
+      problem: newest && (await inspector.findProblem(newest, commits.copied().commit, isThorough)),
+    }));
+    if (result === undefined) return null;
+    if (result.problem) logger.warn({ problem: result.problem }, 'the continuous backup is damaged; creating a new full backup');
+    full = result.problem ? null : newest;
+    if (full) condemned = expired;
+    return full;
+  }
+
+  async function check(signal: AbortSignal): Promise<void> {
+    const pass = startPass(claim, signal);
     await claim.confirm();
-    await deleteIncompleteBackups(store);
+    const incomplete = await pass.attempt('list its full backups', () => listIncompleteFiles(store));
+    await pass.deleteEach('incomplete', incomplete ?? []);
     const all = await listFullBackups(store);
-    const [newest, copied] = [await findNewestOwn(all), commits.copied().commit];
+    const newest = await findNewestOwn(all);
     // Reading it back can take minutes, during which the progress of the commits should show.
     if (full === undefined) full = newest;
-    const others = await reviewOtherSeries(source, claim, copied);
+    const others = await reviewOtherSeries(source, claim, commits.copied().commit, pass);
     const hasAllMedia = media.waitingSince() === null && !media.hasSkipped();
-    const superseded = hasAllMedia ? others.superseded : [];
-    notes = [...others.notes, ...(hasAllMedia ? [] : others.superseded).map(({ address }) => `${nameOfStore(address)} ${keptForMedia}`)];
+    const [superseded, kept] = hasAllMedia ? [others.superseded, []] : [[], others.superseded];
+    const expired = all.filter((each) => each !== newest && isExpired(each.time, source));
+    mayHaveExpiredFiles = (mayHaveExpiredFiles ?? all.length > 0) || expired.length > 0;
 
-    const isDeleting = superseded.length > 0 || all.some((each) => each !== newest && isExpired(each.time, source));
-    const problem = newest && (await inspector.findProblem(newest, copied, isDeleting));
-    if (problem) logger.warn({ problem }, 'the continuous backup is damaged; creating a new full backup');
-    full = problem ? null : newest;
-    if (full && isDeleting) {
+    const sound = await inspect(newest, [...expired.map(({ id }) => id), ...superseded.map(({ name }) => name)], pass);
+    if (sound && mayHaveExpiredFiles) {
       mayHaveOldVersions = true;
-      await expireBackups(source, claim, full);
+      mayHaveExpiredFiles = !(await pass.attempt('delete expired files', () => expireBackups(source, claim, sound, pass)));
     }
-    if (full && mayHaveOldVersions) await eraseOldVersions();
-    if (full && warning === undefined) for (const series of superseded) await deleteSeries(series);
+    const keptVersions = sound && mayHaveOldVersions && (await pass.attempt('delete old versions of files', eraseOldVersions));
+    for (const series of sound ? superseded : [])
+      await pass.attempt(`delete the expired folder ${series.name}`, () => deleteSeries(series, pass));
     if (media.hasSkipped()) media.compareAll();
-    await claim.renew();
-    checkedAt = clock.now();
+
+    const lockNotes = await pass.attempt('renew its sign of life', () =>
+      claim.renew().then(
+        (): string[] => [],
+        (error: unknown) => (error instanceof FileLocked ? [lockedRecord] : Promise.reject(error)),
+      ),
+    );
+    notes = [...others.notes, ...kept.map(({ address }) => `${nameOfStore(address)} ${keptForMedia}`), ...(lockNotes ?? [])];
+    problems = [...pass.problems, ...(keptVersions ? [keptVersions] : [])];
+    schedule.note(problems.length > 0 ? 'failed' : 'done');
   }
 
   return {
     fullBackup: () => full,
     notes: () => notes,
-    warning: () => warning,
+    problems: () => problems,
     async run(signal) {
-      if (Math.abs(clock.now() - checkedAt) >= limits.backupUpkeepIntervalMs) await check();
+      if (schedule.isDue()) await check(signal);
       if (full && !(await isRenewalDue(source, full))) return;
       full = await addFullBackup(source, claim, signal);
       logger.info({ commits: full.mark.commit }, 'added a full backup to the continuous backup');
-      await check();
+      await check(signal);
       media.compareAll();
       if (!full) throw new Error('the destination did not keep the files that were written to it');
     },

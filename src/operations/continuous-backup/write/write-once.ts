@@ -2,7 +2,7 @@ import type { BackupProgress } from '../../../network/instance/continuous-backup
 import { lastCompletion } from '../../../network/instance/erasure/state.ts';
 import type { OperationContext } from '../../runtime/context.ts';
 import { findContainedSeries } from './claim.ts';
-import { explain } from './run-writer.ts';
+import { explain } from './explain.ts';
 import type { ContinuousSource } from './source.ts';
 import { openWriter } from './writer.ts';
 
@@ -37,7 +37,9 @@ export async function writeOnce(
 
     // The daily full backup can take long, and is left to the server.
     const erasedAt = (await lastCompletion.read(log)).value?.commit ?? 0;
-    if (own.fullBackups.some(({ mark }) => mark.commit >= erasedAt)) return { progress };
+    const [problem] = media.problems();
+    if (own.fullBackups.some(({ mark }) => mark.commit >= erasedAt))
+      return { progress, ...(problem && { failure: { lacks: 'some media', reason: `it ${problem}` } }) };
     lacks &&= 'a full backup without the erased content, although a restore repeats the erasure';
     if (lacksSiteKey) throw new Error('STARLING_SITE_KEY is not set');
     await upkeep.run(signal);

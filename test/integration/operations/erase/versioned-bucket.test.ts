@@ -116,7 +116,7 @@ test.for([
   await expect(openS3Store(bucket.address, systemClock).eraseOldVersions!(() => Promise.resolve(true))).resolves.toBeUndefined();
 });
 
-test('expired backups leave no old versions, or else the backup goes on with a warning', async () => {
+test('expired backups leave no old versions, and a lock on those stops merges, but warns only once they are overdue', async () => {
   const [bucket, site] = [await createBucket(), await startSite()];
   let aheadMs = 0;
   const clock = { ...systemClock, now: () => Date.now() + aheadMs };
@@ -128,10 +128,13 @@ test('expired backups leave no old versions, or else the backup goes on with a w
     for (const task of [writer.commits, writer.media, writer.upkeep, writer.media]) await task.run(operation.signal);
   }
   const fullBackups = async () => (await bucket.versions()).filter((key) => key.endsWith('backup.json'));
-  await backUpAfter(0);
-  await site.postImage();
-
   bucket.refuse({ pattern: /[?&]versionId=/, status: 403, code: 'AccessDenied' });
+  await backUpAfter(0);
+  for (let count = 0; count < 3; count += 1) await site.postImage().then(() => writer.commits.run(operation.signal));
+  await backUpAfter(1 / 24);
+  await writer.merger.run(operation.signal);
+  expect([writer.progress().warnings, (await bucket.versions()).filter((key) => /commits.*gz$/.test(key)).length]).toEqual([[], 3]);
+
   await backUpAfter(8);
   expect(writer.progress().warnings).toEqual([expect.stringMatching(/keeps expired and erased content.*s3:DeleteObjectVersion/)]);
   expect(await fullBackups()).toHaveLength(2);

@@ -45,6 +45,11 @@ test('a new location is not sound until it has a full backup of its own', async 
   expect(await readAfter(90)).toMatchObject({ soundAt: null, warnings: ['the continuous backup to /other has no full backup yet'] });
 });
 
+test('a server that cannot begin does not claim that the location has no full backup', async () => {
+  await save({ failure: 'cannot begin' });
+  expect((await readAfter(0))?.warnings).toEqual(['the continuous backup to /b is failing: cannot begin']);
+});
+
 test('another gateway can neither take a held lease nor remove its status', async () => {
   await save({}, { leaseMs: 600_000 });
   expect(await save({}, { holder: 'two' })).toBe(false);

@@ -1,3 +1,4 @@
+import { hash } from 'node:crypto';
 import { once } from 'node:events';
 import { writeFile } from 'node:fs/promises';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
@@ -5,12 +6,12 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { limits } from '../../../../src/config/limits.ts';
 import { createFileServer } from '../../../../src/media/serve.ts';
 import { storeAt } from '../../../../src/media/storage.ts';
 import { parseStoreAddress } from '../../../../src/config/addresses/media-store.ts';
-import type { MediaStore, LongOperation } from '../../../../src/media/store/media-store.ts';
+import { bufferedFileBytesMax, type MediaStore, type LongOperation } from '../../../../src/media/store/media-store.ts';
 import { readFiles } from '../../../../src/media/store/read-files.ts';
 import { createManualClock } from '../../../support/manual-clock.ts';
 import { createTempDir } from '../../../support/temp-dir.ts';
@@ -56,10 +57,10 @@ async function startStore(script: Reply[], job?: LongOperation) {
   return { store: storeAt(address, { ...clock, sleep: (ms) => clock.advance(ms) }, job), requests, clock, close };
 }
 
-async function upload(store: MediaStore): Promise<void> {
+async function upload(store: MediaStore, bytes = Buffer.from('picture')): Promise<void> {
   const folder = await createTempDir('s3-upload');
   onTestFinished(() => folder.remove());
-  await writeFile(join(folder.path, 'draft'), 'picture');
+  await writeFile(join(folder.path, 'draft'), bytes);
   await store.put(key, join(folder.path, 'draft'));
 }
 
@@ -101,6 +102,7 @@ test('a job does not wait long for a server that it never reached', async () => 
 test.each([
   ['fails a request', undefined, 'S3: no response for 15 seconds'],
   ['is retried in a job', {}, 'complete'],
+  ['is retried in a job that wants to learn of an outage', { retriesItself: true }, 'complete'],
 ])('silence after the headers %s', async (_, job, expected) => {
   const { store, clock } = await startStore([fallSilent], job);
   const outcome = buffer((await store.open(key))!.body).then(
@@ -109,6 +111,35 @@ test.each([
   );
   await clock.advance(limits.mediaStoreMs);
   expect(await outcome).toBe(expected);
+});
+
+test('silence after a streamed upload times out, even once fetch has lost its signal', async () => {
+  const { store, clock } = await startStore([(response) => response.req.resume().on('end', () => fallSilent(response))]);
+  const { fetch } = globalThis;
+  const answered = new Promise((resolve) => {
+    const spy = vi
+      .spyOn(globalThis, 'fetch')
+      .mockImplementation((url, init) => fetch(url, { ...init, signal: null }).finally(() => resolve(0)));
+    onTestFinished(() => spy.mockRestore());
+  });
+  const outcome = upload(store, Buffer.alloc(bufferedFileBytesMax + 1)).catch(({ message }: Error) => message);
+  await answered;
+  await clock.advance(limits.mediaStoreMs);
+  expect(await outcome).toBe('S3: no response for 15 seconds');
+});
+
+test('a job learns of the first failure of a request that is being retried', async () => {
+  const reported: string[] = [];
+  await (await startStore(throttled(3), { onRetry: (_, { message }) => reported.push(message) })).store.get(key);
+  expect(reported).toEqual([expect.stringContaining('SlowDown')]);
+});
+
+test.each([7, bufferedFileBytesMax + 1])('an upload of %i bytes has the checksum that a bucket with a lock requires', async (bytes) => {
+  const check: Reply = async (response) =>
+    response.req.headers['content-md5'] === hash('md5', await buffer(response.req), 'base64')
+      ? response.end()
+      : error(400, 'InvalidRequest')(response);
+  await expect(upload((await startStore([check])).store, Buffer.alloc(bytes, 'x'))).resolves.toBeUndefined();
 });
 
 test.each([
