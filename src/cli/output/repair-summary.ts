@@ -24,14 +24,15 @@ const withoutOriginalDatabase =
   'Warning: the restored backup has no usable read models, so giving up commits can undo deletions and blocks. If the original site still exists, repair that instead or, for a cluster, repair a fresh restore with --original-database.';
 
 export function describeRepair(report: RepairReport): string[] {
-  const { total, backups, corrected, withheld, isEndInDoubt, isEndUnknown, loss, databaseFailure, isRepaired } = report;
+  const { total, backups, unread, corrected, withheld, isEndInDoubt, isEndUnknown, loss, databaseFailure, isRepaired } = report;
   const end = isEndUnknown
     ? `The end of the log is lost, and no database shows how long it was: set DATABASE_URL if the site has one. Commit ${total} stands for everything after ${new Date(loss!.commits.at(-1)!.time).toISOString()}. Giving it up undoes all of that as a restore does, including deletions and blocks.`
     : `The end of the log was damaged. There is no trace of a commit after number ${total}.`;
   const damaged = backups.reduce((sum, { taken }) => sum + taken.length, corrected.length - withheld.length + (loss?.commits.length ?? 0));
   return [
     `Checked ${counted(total, 'commit')}: ${damaged === 0 ? 'none' : damaged.toLocaleString('en-US')} damaged or missing.`,
-    ...backups.map(describeBackup),
+    ...[...groupBy(backups, ({ name }) => name)].map(([name, uses]) => describeBackup(name, uses)),
+    ...unread.map((problem) => `Warning: ${problem}`),
     ...(loss && backups.length === 0 ? ['No backup was consulted. If you have one, name it with --from.'] : []),
     ...(withheld.length > 0
       ? [
@@ -46,7 +47,10 @@ export function describeRepair(report: RepairReport): string[] {
   ];
 }
 
-function describeBackup({ name, taken, problem }: BackupUse): string {
+/** A continuous backup is used once for each of its full backups. */
+function describeBackup(name: string, uses: readonly BackupUse[]): string {
+  const taken = uses.flatMap((use) => use.taken).toSorted((a, b) => a - b);
+  const { problem } = uses.find((use) => use.problem !== 'unreadable') ?? uses[0]!;
   if (taken.length > 0) return `Found ${nameCommits(taken)} in ${name}.`;
   if (problem === 'unreadable') return `${name} contains no readable event log.`;
   return problem ? `${name} is from another site, or from a copy that has diverged.` : `${name} has no commit that the log lacks.`;

@@ -2,9 +2,8 @@ import { existsSync } from 'node:fs';
 import { readdir, stat } from 'node:fs/promises';
 import { nameOfStore, parseStoreAddress, type StoreAddress } from '../../config/addresses/media-store.ts';
 import { UsageError } from '../../config/usage-error.ts';
-import { fullFolder } from '../continuous-backup/format/full-backups.ts';
-import { chooseSeries, readLocation, type ContinuousBackup } from '../continuous-backup/read/location.ts';
-import { subfolder, type StoreOptions } from '../continuous-backup/store/open-store.ts';
+import { chooseSeries, noBackupIn, readLocation, type ContinuousBackup, type LocationOptions } from '../continuous-backup/read/location.ts';
+import { subfolder } from '../continuous-backup/store/open-store.ts';
 import { seriesPattern } from '../continuous-backup/format/series.ts';
 import { versionFile } from '../../platform/disk/format-version.ts';
 import { hasCredentials, parseBackupAddress } from '../../config/addresses/backup-location.ts';
@@ -18,7 +17,7 @@ type Location = string | StoreAddress;
 /** Stands for STARLING_BACKUP_TO, so that a bucket's secret need not be typed. A folder in the location can follow it. */
 export const configuredBackup = 'backup:';
 
-interface Options extends StoreOptions {
+interface Options extends LocationOptions {
   readonly backupTo?: StoreAddress | undefined;
 }
 
@@ -33,16 +32,14 @@ export async function isBackupLocation(text: string): Promise<boolean> {
 }
 
 /**
- * Lists everything that a repair can try, newest first: the file, or each full backup of each server with the commits after it.
+ * Lists everything that a repair can try, newest first: the file, or the series of each server, even if it has no full backup.
  * `record.namespace` tells which site a continuous backup belongs to.
  * @throws {OperationFailed}
  * @throws {UsageError}
  */
 export async function findBackups(location: Location, options: Options): Promise<Backup[]> {
-  const found = await read(location, options);
-  return typeof found === 'string'
-    ? [found]
-    : found.flatMap((series) => series.fullBackups.map((full) => ({ ...series, fullBackups: [full] })));
+  const address = await resolve(location, options);
+  return typeof address === 'string' ? [address] : readLocation(address, options);
 }
 
 /**
@@ -51,19 +48,20 @@ export async function findBackups(location: Location, options: Options): Promise
  * @throws {UsageError}
  */
 export async function chooseBackup(location: Location, options: Options): Promise<Backup> {
-  const found = await read(location, options);
-  return typeof found === 'string' ? found : chooseSeries(found);
+  const address = await resolve(location, options);
+  if (typeof address === 'string') return address;
+  const complete = (await readLocation(address, options)).filter(({ fullBackups }) => fullBackups.length > 0);
+  if (complete.length === 0) throw noBackupIn(address);
+  return chooseSeries(complete);
 }
 
 /** Without credentials. */
-export function nameOfBackup(backup: Backup): string {
-  return typeof backup === 'string' ? backup : nameOfStore(subfolder(backup.address, fullFolder(backup.fullBackups[0]!).slice(0, -1)));
-}
+export const nameOfBackup = (backup: Backup): string => (typeof backup === 'string' ? backup : nameOfStore(backup.address));
 
-async function read(location: Location, options: Options): Promise<string | ContinuousBackup[]> {
+/** Returns the path of a backup file, or the address of a continuous backup. */
+async function resolve(location: Location, options: Options): Promise<string | StoreAddress> {
   const address = typeof location === 'string' ? parseBackupLocation(location, options) : location;
-  if ('folder' in address && !(await stat(address.folder).catch(() => undefined))?.isDirectory()) return address.folder;
-  return readLocation(address, options);
+  return 'folder' in address && !(await stat(address.folder).catch(() => undefined))?.isDirectory() ? address.folder : address;
 }
 
 /** @throws {UsageError} */

@@ -7,7 +7,6 @@ import type { DamagedLog } from './damaged-log.ts';
 import { findGaps } from './gaps.ts';
 import { giveUp, type Loss } from './give-up/give-up.ts';
 import { isStandInHandle } from './give-up/placeholders.ts';
-import type { OpenBackup } from './open-backups.ts';
 import type { ReadModels } from './read-models.ts';
 import { correctFlippedBit } from './remains.ts';
 import { repeatErasures } from './repeat-erasures.ts';
@@ -24,6 +23,18 @@ export interface RepairSources {
   /** The log's id before a restore that has not recorded its rewind yet. */
   readonly originalId?: string | undefined;
   readonly now: number;
+}
+
+export interface OpenBackup {
+  /** The file, or the folder of the server that wrote the continuous backup. */
+  readonly name: string;
+  readonly log: Commits & Pick<DamagedLog, 'descriptor'>;
+  /** Tells whose log it is, even if the descriptor is lost. */
+  readonly isOfLog?: (id: string) => boolean;
+  /** True if its site key is not this site's. */
+  readonly hasOtherKey?: boolean;
+  /** Frees its disk space early. */
+  discard(): Promise<void>;
 }
 
 export interface RepairFindings {
@@ -111,8 +122,9 @@ async function joinBackups({ damaged, backups: candidates, readModels, originalI
   const backups: BackupUse[] = [];
 
   if (gaps.missing.length > 0 || isEndInDoubt || descriptor === undefined)
-    for await (const { name, log: backup, hasOtherKey, discard } of candidates) {
-      const hasSameId = id === undefined ? !hasOtherKey : [id, originalId ?? id].some((each) => each === backup.descriptor?.id);
+    for await (const { name, log: backup, isOfLog, hasOtherKey, discard } of candidates) {
+      const isCopyOf = (logId: string) => logId === backup.descriptor?.id || (isOfLog?.(logId) ?? false);
+      const hasSameId = id === undefined ? !hasOtherKey && backup.descriptor !== undefined : [id, originalId ?? id].some(isCopyOf);
       const shared = await findSharedEnd({ commits, gaps, damaged, backup, hasSameId }, operation);
       // If the log's end is certain, a longer backup belongs to a copy that went on without it.
       const last = isEndInDoubt ? shared : Math.min(shared, commits.last);

@@ -17,6 +17,7 @@ import { openOriginalReadModels, openReadModels, openSavedReadModels } from './r
 import { requireRememberedDatabase } from './remembered-database.ts';
 import { createFolder, replaceLogFile, requireSpaceForCopy, scratchFolder, writeVerified } from './replace-file.ts';
 import { findLocations } from './locations.ts';
+import { outOfReach, requireReachable, type Unread } from './unread-backups.ts';
 import { renewalMarkerOf } from '../continuous-backup/write/source.ts';
 import { readOriginalId, recordPendingRewind } from '../backup/pending-rewind.ts';
 import { openLmdbLog } from '../../events/lmdb/log.ts';
@@ -35,6 +36,8 @@ export interface RepairRequest {
 
 export interface RepairReport extends RepairFindings {
   readonly isRepaired: boolean;
+  /** The backups and files that could not be read, each with its reason. */
+  readonly unread: readonly string[];
   /** Why the read models could not be consulted. */
   readonly databaseFailure: string | undefined;
   /** True for a restored log that was not compared with the read models of its original. */
@@ -89,14 +92,19 @@ async function repair({ from, isDryRun, mayGiveUp, originalDatabase }: RepairReq
   const readModels = original ?? own ?? (isRestored ? await openSavedReadModels(directory, storedId, context) : undefined);
 
   const { locations, unavailable } = await findLocations(from, config, readModels, damaged);
+  const unread: Unread[] = [];
   const sources = {
     damaged,
-    backups: openBackups(locations, scratch, context),
+    backups: openBackups(locations, scratch, { ...context, onUnread: (each) => void unread.push(each) }),
     readModels,
     originalId,
     now: Math.floor(ports.clock.now()),
   };
-  const { commits, descriptor, findings } = await planRepair(sources, operation);
+  const { commits, descriptor, findings } = await planRepair(sources, operation).catch((error: unknown) => {
+    const unreachable = unread.filter(({ mayHave }) => mayHave);
+    throw error instanceof OperationFailed && error.code === 'LOG_UNREPAIRABLE' && unreachable.length > 0 ? outOfReach(unreachable) : error;
+  });
+  requireReachable(unread, findings);
   if ((findings.loss || findings.isEndInDoubt) && databaseFailure !== undefined)
     throw new OperationFailed(
       'LOG_UNREPAIRABLE',
@@ -113,7 +121,8 @@ async function repair({ from, isDryRun, mayGiveUp, originalDatabase }: RepairReq
       'LOG_UNREPAIRABLE',
       'nothing shows how the event log ended, so a repair could revive what was deleted or erased after the backup. If the site has a database, set DATABASE_URL. Otherwise, go back to your newest backup with "starling restore". Nothing was changed',
     );
-  const report = { ...findings, databaseFailure, lacksOriginalDatabase: originalId !== undefined && !readModels };
+  const problems = [...new Set(unread.map(({ problem }) => problem))];
+  const report = { ...findings, unread: problems, databaseFailure, lacksOriginalDatabase: originalId !== undefined && !readModels };
   if (isDryRun || (findings.loss && !mayGiveUp)) return { ...report, isRepaired: false };
 
   await requireSpaceForCopy(folder);

@@ -17,7 +17,7 @@ import { findReadModels } from '../../../../src/operations/log-repair/read-model
 import { recreateEvents, recreations } from '../../../../src/operations/log-repair/give-up/recreate-events.ts';
 import type { Database, Queryable } from '../../../../src/projections/postgres/database.ts';
 import { scratchFolder } from '../../../../src/operations/log-repair/replace-file.ts';
-import { findBackups } from '../../../../src/operations/backup/find-backups.ts';
+import { chooseBackup } from '../../../../src/operations/backup/find-backups.ts';
 import { runCommand } from '../../../support/command-line.ts';
 import { eventually } from '../../../support/wait-for.ts';
 import { createTempDir, tempDir, type TempDir } from '../../../support/temp-dir.ts';
@@ -104,14 +104,7 @@ test('refills an empty file from the continuous backup that the server last used
   const system = await startWholeSystem({ data, backupTo });
   await userClient(system.urls[0], 'ann', site.annToken).post('After the start');
   expect(await run('log', 'repair', '--data', data)).toMatchObject({ exitCode: 1, output: expect.stringContaining('stop it') });
-  await eventually(
-    () =>
-      findBackups(backupTo, { clock: system.node.clock, ...operation }).then(
-        ([first]) => first,
-        () => undefined,
-      ),
-    'a full backup',
-  );
+  await eventually(() => chooseBackup(backupTo, { clock: system.node.clock }).catch(() => undefined), 'a full backup');
   await system.stop();
   const { id, commits } = await readWholeLog(data);
   for (const from of [[], ['--from', site.backup]]) {
