@@ -15,10 +15,11 @@ export const allChannels = '00000000-0000-0000-0000-000000000000';
 
 /**
  * The position up to which a channel's posts count as read. Null unless the user is a member and the channel is active. A follow keeps the
- * position of the request, so the approval is looked up.
+ * position of the request, so the approval is looked up. A member whom a revert has brought back counts from when they last joined.
  */
-export const channelReadUpTo = (user: UserSql, channel: string): string => `(select greatest(member.place,
-    (select place from ${live}.acceptances yes where (yes.followee, yes.follower) = (member.followee, ${user})),
+export const channelReadUpTo = (user: UserSql, channel: string): string => `(select greatest(
+    least(greatest(member.place, (select place from ${live}.acceptances yes where (yes.followee, yes.follower) = (member.followee, ${user}))),
+      (select max(place) from ${live}.channel_joins where (user_id, channel_id) = (${user}, member.followee))),
     (select place from starling.channel_read_marks where (user_id, channel_id) = (${user}, member.followee)),
     (select place from starling.channel_read_marks where (user_id, channel_id) = (${user}, '${allChannels}')),
     (select max(place) from starling.channel_read_start))

@@ -45,4 +45,27 @@ const assignedMemberships = readModelTable({
   onAccountDeletion,
 });
 
-export const membershipTables = [keptOptions, assignedMemberships];
+const commitOf = (place: string): string => `${place} / ${limits.eventsPerCommitMax}`;
+
+/** A revert has changed the user's role, and neither its own commit nor a later one has ended the membership. */
+const isReadmission = `exists (select from schema.channel_log step
+  where (step.channel_id, step.kind, step.target_id) = (new.channel_id, 'ROLE', new.user_id) and undoes is not null and step.place < new.place
+    and not exists (select from schema.channel_changes change
+      where (change.channel_id, change.kind, change.target_id) = (step.channel_id, 'ROLE', step.target_id)
+        and ${commitOf('change.place')} >= ${commitOf('step.place')} and change.place < new.place))`;
+
+/** Each time that a user joined, asked to join or was approved. A readmission continues the old membership, so it has no row. */
+const joins = readModelTable({
+  name: 'channel_joins',
+  columns,
+  key: ['user_id', 'channel_id', 'place'],
+  indexes: { channel_joins_by_channel: '(channel_id)' },
+  addedBy: {
+    UserFollowed: ({ followeeId }, { user }) => (isChannelId(followeeId) ? { user_id: user, channel_id: followeeId } : []),
+    FollowerAccepted: ({ followerId }, { user }) => (isChannelId(user) ? { user_id: followerId, channel_id: user } : []),
+  },
+  unless: [wasDeleted('new.channel_id'), wasDeleted('new.user_id'), isReadmission],
+  onAccountDeletion,
+});
+
+export const membershipTables = [keptOptions, assignedMemberships, joins];
