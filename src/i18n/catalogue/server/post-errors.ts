@@ -178,12 +178,12 @@ export const postErrorTexts = {
     ar: 'قيّد صاحب هذه السلسلة من يمكنه الرد.',
   },
   'error.threadLocked': {
-    en: 'This thread is locked, so nobody can reply.',
-    de: 'Dieser Thread ist gesperrt, daher kann niemand antworten.',
-    es: 'Este hilo está cerrado, así que nadie puede responder.',
-    fr: 'Ce fil est verrouillé, personne ne peut donc y répondre.',
+    en: 'This thread is locked, so you cannot reply.',
+    de: 'Dieser Thread ist gesperrt, daher kannst du nicht antworten.',
+    es: 'Este hilo está cerrado, así que no puedes responder.',
+    fr: 'Ce fil est verrouillé, tu ne peux donc pas y répondre.',
     ja: 'このスレッドはロックされているため、返信できません。',
-    ar: 'هذه السلسلة مقفلة، لذا لا يمكن لأحد الرد.',
+    ar: 'هذه السلسلة مقفلة، لذا لا يمكنك الرد.',
   },
   'error.cannotLockThread': {
     en: 'Only someone who moderates this thread can lock or unlock it.',

@@ -5,7 +5,7 @@ import { parsePostId } from '../../model/values/post-id.ts';
 import { loadOrWait } from '../../model/read-your-writes.ts';
 import { fail, type Failure, type IdempotentInput, type Result } from '../../model/result.ts';
 import { findReplyAddressees, type Mentioning } from '../threads/addressees.ts';
-import { checkMayReply, loadThreadState } from '../threads/state.ts';
+import { checkMayReply } from '../thread-locks/service.ts';
 import type { CreatePost } from './commands.ts';
 import type { PostDetails } from './details.ts';
 import { canQuote } from '../quotes/policy.ts';
@@ -59,11 +59,10 @@ export async function resolveReplyTarget(
     parent.channel &&
     ((await checkMembership(context, parent.channel.id, 'inReplyTo')) ?? (await checkBlockInChannel(context, parent, 'inReplyTo')));
   if (excluded) return unlessRetry(excluded);
-  const [thread, addressees] = await Promise.all([
-    loadThreadState(postId, context),
+  const [closed, addressees] = await Promise.all([
+    checkMayReply(context, parent),
     findReplyAddressees(parent, reply, without ?? [], context),
   ]);
-  const closed = checkMayReply(thread);
   if (closed) return unlessRetry(closed);
   return {
     ok: true,

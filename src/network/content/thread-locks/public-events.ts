@@ -2,7 +2,7 @@ import { publicEvent } from '../../model/declarations/public-event.ts';
 
 export const threadLockPublicEvents = (
   [
-    ['locked', 'ThreadLocked', 'A thread was locked, so nobody can reply in it. This repeats if a higher authority takes the lock over.'],
+    ['locked', 'ThreadLocked', 'A thread was locked against replies. This repeats if a higher authority takes the lock over.'],
     ['unlocked', 'ThreadUnlocked', 'A thread was unlocked, unless a higher `authority` has locked it too.'],
   ] as const
 ).map(([name, from, description]) =>

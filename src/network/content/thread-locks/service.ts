@@ -5,7 +5,7 @@ import { parseClientCommandId, sendCommand } from '../../../gateway/send-command
 import { requireScope } from '../../identity/external-users/scopes.ts';
 import type { Context } from '../../model/context.ts';
 import { waitForAtLeast } from '../../model/read-your-writes.ts';
-import { fail, toResult } from '../../model/result.ts';
+import { fail, toResult, type Failure } from '../../model/result.ts';
 import type { PostRow } from '../../model/rows/post-row.ts';
 import { parsePostId, type PostId } from '../../model/values/post-id.ts';
 import { isStaff, loadMembership } from '../channels/service/access.ts';
@@ -50,9 +50,16 @@ export async function lockThread(context: Context, input: PostActionInput & { re
 }
 
 /** Whether the viewer can lock the post's thread or, if it is locked, unlock it. */
-export async function canChangeLock(context: Context, { id, channel }: PostRow): Promise<boolean> {
+export async function canChangeLock(context: Context, { id, channel }: Pick<PostRow, 'id' | 'channel'>): Promise<boolean> {
   const [own, { threadId, lockedBy }] = await Promise.all([findAuthorities(context, channel?.id ?? null), loadThreadState(id, context)]);
   return own.some((each) => rankOf(each) >= rankOf(lockedBy)) && !(await isOwnCase(context, threadId, channel?.id ?? null, lockedBy));
+}
+
+/** Returns the reason why the viewer cannot reply to the post, if there is one. Whoever can lift a lock can reply under it, to explain it. */
+export async function checkMayReply(context: Context, post: Pick<PostRow, 'id' | 'channel'>): Promise<Failure | undefined> {
+  const { mayReply, lockedBy } = await loadThreadState(post.id, context);
+  if (lockedBy && !(await canChangeLock(context, post))) return fail('thread-locked', 'inReplyTo');
+  return mayReply ? undefined : fail('answers-closed', 'inReplyTo');
 }
 
 /** A role does not let a thread's author lift someone else's lock, unless there is nobody above them to ask. */

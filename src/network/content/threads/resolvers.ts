@@ -19,6 +19,7 @@ import { listReplies } from './service/replies.ts';
 import { leaveThread, rejoinThread, setReplyRule } from './service/settings.ts';
 import type { ThreadLine } from '../../model/rows/thread-line.ts';
 import type { ThreadChange } from './watchers.ts';
+import { checkMayReply } from '../thread-locks/service.ts';
 
 declare module '../../model/graphql/sources.ts' {
   interface Sources {
@@ -57,7 +58,7 @@ export const resolvers = {
     othersInTalk: (post, _, context) => listOtherParticipants(context, post),
     threadId: async (post, _, context) => (await getThread(context, post)).threadId,
     whoMayAnswer: async (post, _, context) => replyRuleNames[(await getThread(context, post)).rule],
-    viewerMayAnswer: async (post, _, context) => (await getThread(context, post)).mayReply,
+    viewerMayAnswer: async (post, _, context) => (await checkMayReply(context, post)) === undefined,
     viewerBeganThread: async (post, _, context) => (await getThread(context, post)).began,
     viewerLeftThread: async (post, _, context) => (await getThread(context, post)).left,
     viewerInThread: (post, _, context) => isParticipant(context, post),

@@ -6,13 +6,13 @@ import { createPostLoader } from '../../model/loaders/post-loader.ts';
 import { forbiddenInteractions } from '../interaction-policies/rules.ts';
 import type { LockAuthority } from '../thread-locks/events.ts';
 import { lockOf } from '../thread-locks/queries.ts';
-import { fail, type Failure } from '../../model/result.ts';
 
 /** The thread of a post, from the viewer's perspective. */
 export interface ThreadState {
   readonly threadId: PostId;
   readonly rule: ReplyRule;
   readonly lockedBy: LockAuthority | null;
+  /** It ignores the lock. See `checkMayReply`. */
   readonly mayReply: boolean;
   readonly began: boolean;
   readonly left: boolean;
@@ -21,7 +21,7 @@ export interface ThreadState {
 export const loadThreadState = createPostLoader<ThreadState>(
   'thread-standing',
   `select thread.id as "threadId", coalesce(reply_rule.rule, 'everybody') as rule, held.authority as "lockedBy",
-    $2::uuid is not null and held.authority is null and not ${isOutsideChannel('$2::uuid', 'wanted.id')} and 'reply' <> all(${forbiddenInteractions('wanted.id', '$2::uuid')}) and (reply_rule.rule is null
+    $2::uuid is not null and not ${isOutsideChannel('$2::uuid', 'wanted.id')} and 'reply' <> all(${forbiddenInteractions('wanted.id', '$2::uuid')}) and (reply_rule.rule is null
       or ${ruleAllows('$2', `exists (select from ${live}.follows where follower = reply_rule.starter and followee = $2)`)}) as "mayReply",
     coalesce(${starterOf('wanted.id')} = $2, false) as began,
     exists (select from ${live}.left_threads where user_id = $2 and thread_id = thread.id) as left
@@ -30,7 +30,3 @@ export const loadThreadState = createPostLoader<ThreadState>(
   left join lateral (select * from ${live}.answer_rules where thread_id = thread.id order by place desc limit 1) reply_rule on true
   order by wanted.number`,
 );
-
-/** Returns the reason why the viewer cannot reply in the thread, if there is one. */
-export const checkMayReply = ({ mayReply, lockedBy }: ThreadState): Failure | undefined =>
-  mayReply ? undefined : fail(lockedBy ? 'thread-locked' : 'answers-closed', 'inReplyTo');

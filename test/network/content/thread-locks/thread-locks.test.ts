@@ -41,7 +41,7 @@ test('a manager locks a thread, and its author’s rule returns after unlocking'
   ]);
   for (const rule of ['EVERYBODY', 'NOBODY']) {
     await ann.act('setWhoMayAnswer', `id: "${first.id}" whoMayAnswer: ${rule}`);
-    for (const user of [ann, ben, manager]) expect(await reply(user, earlier)).toBe('thread-locked');
+    for (const user of [ann, ben]) expect(await reply(user, earlier)).toBe('thread-locked');
   }
   expect(await read(ann, first, 'threadLocked viewerMayAnswer viewerCanLockThread linesBelow { hidden }')).toEqual({
     threadLocked: true,
@@ -51,6 +51,19 @@ test('a manager locks a thread, and its author’s rule returns after unlocking'
   });
   expect([await unlock(ann, first), await unlock(manager, first)]).toEqual(['cannot-lock-thread', 'ok']);
   expect([await reply(ann, first), await reply(ben, first)]).toEqual(['ok', 'answers-closed']);
+});
+
+test('only those who can lift a lock can reply under it, and feeds see the lock', async () => {
+  const { manager, ann, ben, setRole, post } = await openClub('OPEN');
+  await setRole(ann, 'MANAGER');
+  const first = await post(ann, 'Mine');
+  await lock(manager, first);
+  const outcomeFor = async (user: Member) => [(await read(user, first, 'viewerMayAnswer')).viewerMayAnswer, await reply(user, first)];
+  const refused = [false, 'thread-locked'];
+  expect([await outcomeFor(manager), await outcomeFor(ann), await outcomeFor(ben)]).toEqual([[true, 'ok'], refused, refused]);
+  expect(await read(ben, first, 'threadActivity { isLocked }')).toEqual({ threadActivity: { isLocked: true } });
+  await lockAsServer(first, true);
+  expect(await outcomeFor(manager)).toEqual(refused);
 });
 
 test('nobody lifts the lock of a higher authority, and only staff are in the moderation log', async () => {
@@ -104,7 +117,7 @@ test('a lock holds in the REST API, in the Mastodon API and for a scheduled repl
   const [status] = (await request(ann.token, 'api/v1/timelines/home')).body;
   expect(await request(ann.token, 'api/v1/statuses', { status: 'More', in_reply_to_id: status.id })).toMatchObject({
     status: 403,
-    body: { error: 'This thread is locked, so nobody can reply.' },
+    body: { error: 'This thread is locked, so you cannot reply.' },
   });
   const publisher = new Publisher(site.system.services);
   while ((await publisher.publishDue(at.getTime())) === 0);

@@ -3,7 +3,7 @@ import type { PostId } from '../../../model/values/post-id.ts';
 import type { PostHistory } from '../../../model/rows/post-row.ts';
 import type { QuotePolicy } from '../../../model/values/quote-policy.ts';
 import { toResult, type Failure, type Result } from '../../../model/result.ts';
-import { checkMayReply, loadThreadState } from '../../threads/state.ts';
+import { checkMayReply } from '../../thread-locks/service.ts';
 import type { CreatePost, ImportPost } from '../commands.ts';
 import type { PostDetails } from '../details.ts';
 import type { PostCreated } from '../events.ts';
@@ -37,7 +37,7 @@ export async function receivePost(
 
 async function checkParent(context: Context, { postId, isLocal }: NonNullable<ReceivedPost['parent']>): Promise<Failure | undefined> {
   // Only its own server knows who may see a remote post.
-  if (!isLocal) return checkMayReply(await loadThreadState(postId, context));
+  if (!isLocal) return checkMayReply(context, { id: postId });
   const target = await resolveReplyTarget(context, { inReplyTo: postId }, { text: '' });
   return target.ok ? undefined : target;
 }
