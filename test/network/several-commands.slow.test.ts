@@ -15,7 +15,10 @@ import { useClubSite } from './content/channels/club-site.ts';
 // with that command's rate limit used up, and with the gateway failing just before it. The log then holds what a crash would leave.
 
 const perHour = 12;
-const { site, join } = useClubSite({ serverKeys: serverKey, rates: `follows=${perHour},profile=${perHour},commands=${perHour}` });
+const { site, join, decide, caseOf } = useClubSite({
+  serverKeys: serverKey,
+  rates: `follows=${perHour},profile=${perHour},commands=${perHour}`,
+});
 afterEach(() => void vi.restoreAllMocks());
 
 interface Attempt {
@@ -293,4 +296,28 @@ test('an app adds nobody to a list if one of the accounts cannot be added', asyn
   const account_ids = [await followOne(user), (await site.mod.app.get('accounts/verify_credentials')).id];
   const path = `lists/${(await user.app.post('lists', { title: 'Friends' })).id}/accounts`;
   expect([await user.app.refusal('POST', path, { account_ids }), await user.app.get(path)]).toEqual([expect.stringMatching(/^4/), []]);
+});
+
+test('a repeated request that creates something writes nothing', async () => {
+  const [user, other, third] = [await join(), await join(), await join()];
+  const { id } = await prepareChannel(user, 'OPEN', 'MANAGER');
+  await decide(site.mod, user, 'WARN');
+  const { lastDecision } = (await caseOf(site.mod, user, 'person { lastDecision }')).person;
+  const requests: readonly (readonly [Member, string, string])[] = [
+    [user, 'createChannel', 'name: "Once" access: OPEN'],
+    [user, 'createChannelLink', `id: "${id}"`],
+    [user, 'createList', 'title: "Once"'],
+    [user, 'createFilter', 'title: "Once" seconds: 3600 keywords: [{ keyword: "once" }]'],
+    [user, 'report', `handle: "${other.handle}" reason: "Once"`],
+    [user, 'appeal', `decisionId: "${lastDecision}" words: "Once"`],
+    [user, 'sendMessage', `to: ["${other.handle}", "${third.handle}"] newGroup: true text: "Once"`],
+    [site.mod, 'createInvitation', 'note: "Once"'],
+    [site.mod, 'publishAnnouncement', 'text: "Once"'],
+    [site.mod, 'makeNote', `handle: "${other.handle}" words: "Once"`],
+  ];
+  for (const [sender, mutation, input] of requests) {
+    const send = async () => [await sender.act(mutation, `${input} commandId: "${mutation}"`), await site.system.services.logTail()];
+    const [, end] = await send();
+    expect(await send(), mutation).toEqual(['ok', end]);
+  }
 });

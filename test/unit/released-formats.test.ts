@@ -13,6 +13,7 @@ import { ann } from '../support/given.ts';
 
 /** For each field that a released command has gained since the last release, such as `CreatePost.details.color`, a command that uses only it. */
 const newFields: Readonly<Record<string, Command>> = {
+  'RevokeChannelLink.isLogged': { type: 'RevokeChannelLink', code: 'c', isLogged: true },
   'RequestChannelRevert.keepsAdmissions': {
     type: 'RequestChannelRevert',
     revertId: 'r',

@@ -936,6 +936,7 @@ test.each<[json: string, event: DomainEvent]>([
     `["ChannelRevertRequested",2,"r","${otherId}",9,null,true]`,
     { type: 'ChannelRevertRequested', revertId: 'r', managerId: otherId, since: 9, keepsAdmissions: true },
   ],
+  [`["ChannelLinkEnded",2,"abc","${otherId}"]`, { type: 'ChannelLinkEnded', code: 'abc', revokedBy: otherId }],
   [`["ChannelLinkCreated",2,"abc",9,"${otherId}",5]`, { type: 'ChannelLinkCreated', code: 'abc', expiresAt: 9, by: otherId, uses: 5 }],
   [
     `["ChannelAdmissionRequested",2,"${reportedChannelId}","${otherId}","abc"]`,

@@ -161,4 +161,12 @@ export const channelErrorTexts = {
     ja: 'チャンネル内の投稿は、リポスト、引用、プロフィールへの固定ができません。',
     ar: 'يبقى المنشور في قناته. لا يمكن إعادة نشره أو اقتباسه أو تثبيته في ملف شخصي.',
   },
+  'error.cannotBanSelf': {
+    en: 'You cannot ban yourself. You can leave the channel instead.',
+    de: 'Du kannst dich nicht selbst ausschließen. Du kannst den Kanal stattdessen verlassen.',
+    es: 'No puedes vetarte. En su lugar, puedes salir del canal.',
+    fr: 'Tu ne peux pas te bannir. Tu peux en revanche quitter le canal.',
+    ja: '自分を参加禁止にすることはできません。代わりにチャンネルを退出できます。',
+    ar: 'لا يمكنك منع نفسك. يمكنك مغادرة القناة بدلًا من ذلك.',
+  },
 } as const satisfies Texts;

@@ -1,4 +1,4 @@
-import { accept, defineCommand, reject, type EventHandlers } from '../../../actors/decider.ts';
+import { accept, defineCommand, reject, type ActorState, type EventHandlers } from '../../../actors/decider.ts';
 import { limits } from '../../../config/limits.ts';
 import type { UserEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
@@ -51,9 +51,16 @@ const createChannelLink = defineCommand('CreateChannelLink', {
 const revokeChannelLink = defineCommand('RevokeChannelLink', {
   rateLimit: 'unlimited',
   format: 9,
-  fields: { by: byField, code: codeField },
+  requiredFormat: ({ isLogged }) => isLogged && 11,
+  fields: {
+    by: byField,
+    code: codeField,
+    /** Absent during an upgrade, in which a leaked link must still be revocable. */
+    isLogged: field.flag,
+  },
   fingerprint: ['code'],
-  decide: ({ code }, state: ChannelLinksState) => (hasLink(state, code) ? accept({ type: 'ChannelLinkEnded', code }) : accept()),
+  decide: ({ by, code, isLogged }, state: ChannelLinksState & ActorState) =>
+    hasLink(state, code) ? accept({ type: 'ChannelLinkEnded', code, ...(isLogged && { revokedBy: by ?? state.userId }) }) : accept(),
 });
 
 /** The gateway has checked the link too. This check orders its use against other uses, and a concurrent revocation, demotion or ban. */

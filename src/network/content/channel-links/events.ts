@@ -68,11 +68,19 @@ export const channelLinkEvents = {
     },
   }),
   /** The link was revoked, or had expired when another was created. */
-  ChannelLinkEnded: defineEvent('ChannelLinkEnded', {
-    generation: 7,
-    fields: { code: field.nonEmptyText },
-    affects: [],
-    ifUndone: keepEnded,
-    ifLost: { recreate: [removedRows('channel_links', 'channel_id as owner, code')] },
-  }),
+  ChannelLinkEnded: withAddedField(
+    7,
+    defineEvent('ChannelLinkEnded', {
+      version: 2,
+      generation: 9,
+      fields: {
+        code: field.nonEmptyText,
+        /** The manager who revoked it, or the channel itself for a server key. */
+        revokedBy: field.userId.optional(),
+      },
+      affects: [],
+      ifUndone: keepEnded,
+      ifLost: { recreate: [removedRows('channel_links', 'channel_id as owner, code')] },
+    }),
+  ),
 };

@@ -5,6 +5,8 @@ import type { Queryable } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import { doesFollow, isDeleted } from '../../visibility/accounts-sql.ts';
 import { hasUseFor, isLinkActive } from '../../visibility/links-sql.ts';
+import { invitationIdOf } from '../../identity/registration/invitations/codes.ts';
+import { linkIdOf } from './tables.ts';
 
 export interface ChannelLink {
   readonly code: string;
@@ -30,15 +32,14 @@ export async function findUsableLink(db: Queryable, code: string, now: number, v
 }
 
 /** Newest first. It omits deleted accounts, and sign-ups that were not completed. */
-export async function readLinkUsers(db: Queryable, { channelId, code }: ChannelLink): Promise<Handle[]> {
+export async function readLinkUsers(db: Queryable, { channelId, code }: Pick<ChannelLink, 'channelId' | 'code'>): Promise<Handle[]> {
   const rows = await db.query<{ handle: Handle }>({
     name: 'channel-link-users',
     text: `select handle from (select user_id, place from ${live}.channel_link_uses
-        where link_id = (select id from ${live}.channel_links where (channel_id, code) = ($1, $2))
-        order by place desc limit ${limits.channelLinkUsersListedMax}) latest
+        where link_id = $1 order by place desc limit ${limits.channelLinkUsersListedMax}) latest
       cross join lateral (select handle from ${live}.users where id = latest.user_id and not ${isDeleted('users.id')} offset 0) found
       order by latest.place desc`,
-    values: [channelId, code],
+    values: [linkIdOf(channelId, code)],
   });
   return rows.map(({ handle }) => handle);
 }
@@ -56,4 +57,10 @@ export async function hasLeftSince(db: Queryable, userId: UserId, { channelId, c
     values: [channelId, userId, code],
   });
   return found.length > 0;
+}
+
+/** It stays true after the link has ended. */
+export async function wasIssued(db: Queryable, code: string): Promise<boolean> {
+  const text = `select from ${live}.issued_channel_links where invitation_id = $1`;
+  return (await db.query({ text, values: [invitationIdOf(code)] })).length > 0;
 }

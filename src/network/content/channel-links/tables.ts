@@ -2,7 +2,7 @@ import type { UserId } from '../../../events/ids.ts';
 import { invitationIdOf } from '../../identity/registration/invitations/codes.ts';
 import { readModelTable } from '../../model/declarations/table.ts';
 
-const linkIdOf = (channelId: UserId, code: string): string => `${channelId} ${code}`;
+export const linkIdOf = (channelId: UserId, code: string): string => `${channelId} ${code}`;
 
 /** Includes expired links until the channel's next one is created. */
 const links = readModelTable({
@@ -39,7 +39,7 @@ const links = readModelTable({
   onAccountDeletion: { deleteBy: ['channel_id'] },
 });
 
-/** The rows last as long as their link. Neither leaving the channel nor deleting the account gives a use back. */
+/** The rows outlast their link, for the channel's log. Neither leaving the channel nor deleting the account gives a use back. */
 const uses = readModelTable({
   name: 'channel_link_uses',
   columns: {
@@ -50,7 +50,7 @@ const uses = readModelTable({
     creator_id: 'uuid',
   },
   key: ['link_id', 'user_id'],
-  indexes: { channel_link_uses_by_place: '(link_id, place)', channel_link_uses_by_creator: '(channel_id, creator_id)' },
+  indexes: { channel_link_uses_by_place: '(link_id, place)', channel_link_uses_by_channel: '(channel_id)' },
   countedIn: { 'channel_links.use_count': 'link_id' },
   addedBy: {
     ChannelLinkUsed: ({ code, userId, creatorId = null }, { user }) => ({
@@ -59,10 +59,6 @@ const uses = readModelTable({
       channel_id: user,
       creator_id: creatorId,
     }),
-  },
-  removedBy: {
-    ChannelLinkEnded: ({ code }, { user }) => ({ link_id: linkIdOf(user, code) }),
-    ChannelManagerRemoved: ({ userId }, { user }) => ({ channel_id: user, creator_id: userId }),
   },
   onAccountDeletion: { deleteBy: ['channel_id'] },
 });

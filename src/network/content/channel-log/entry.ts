@@ -27,6 +27,8 @@ export function actionOf({ kind, before, after }: Pick<LogEntry, 'kind' | 'befor
       return after === 'ON' ? 'POST_PINNED' : 'POST_UNPINNED';
     case 'LOCK':
       return after === 'ON' ? 'THREAD_LOCKED' : 'THREAD_UNLOCKED';
+    case 'LINK':
+      return after ? 'LINK_CREATED' : 'LINK_REVOKED';
     case 'REVERT':
       return 'ACTIONS_REVERTED';
     case 'DECISION':

@@ -11,6 +11,7 @@ import {
   getAffectedUsers,
   getRevertPreview,
   getLatestRevert,
+  getLinkUsers,
   getPost,
   getRemovedPost,
   getRevert,
@@ -53,6 +54,7 @@ export const resolvers = {
     post: (entry, _, context) => getPost(context, entry),
     removedPost: (entry, _, context) => getRemovedPost(context, entry),
     measures: ({ kind, after }) => (kind === 'DECISION' ? (after!.split(' ') as ChannelMeasure[]) : []),
+    linkUsedBy: (entry, _, context) => getLinkUsers(context, entry),
     revert: (entry, _, context) => getRevert(context, entry),
   },
   ChannelRevert: {

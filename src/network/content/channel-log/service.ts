@@ -18,6 +18,7 @@ import { findRevert, type Revert } from './revert/queries.ts';
 import { previewRevert, type PlannedChanges, type RevertPreview } from './revert/preview.ts';
 import type { UserRow } from '../../model/rows/user-row.ts';
 import { advanceRevert } from './revert/run.ts';
+import { readLinkUsers } from '../channel-links/queries.ts';
 
 async function mayReadLog(context: Context, channel: ChannelRow): Promise<boolean> {
   return isProduct(context) || (channel.status === 'ACTIVE' && (await getMembership(context, channel)).role === 'MANAGER');
@@ -59,6 +60,9 @@ export function getRemovedPost(context: Context, entry: LogEntry) {
   const id = postIdOf(entry);
   return id && loadRemovedPost(context, id);
 }
+
+export const getLinkUsers = ({ services }: Context, { kind, channelId, before, after }: LogEntry) =>
+  kind === 'LINK' ? readLinkUsers(services.database, { channelId, code: (before ?? after)! }) : [];
 
 export const getRevert = ({ services }: Context, { kind, channelId, place }: LogEntry) =>
   kind === 'REVERT' ? findRevert(services.database, channelId, place) : null;

@@ -7,7 +7,7 @@ import type { Subject, SubjectKind } from './events.ts';
 import { changeTypes, subjectsOf, switched, type Change } from './subjects.ts';
 import { membershipTables } from './revert/memberships.ts';
 
-export type EntryKind = SubjectKind | 'OWNER' | 'REVERT' | 'DECISION';
+export type EntryKind = SubjectKind | 'OWNER' | 'REVERT' | 'DECISION' | 'LINK';
 
 function toEntry(kind: EntryKind, by: UserId | undefined, { user, time }: EventContext, fields: Row) {
   const defaults = { channel_id: user, target_id: user, user_id: null, before: null, after: null, undoes: null };
@@ -58,7 +58,7 @@ const entries = readModelTable({
     // Null for a server key and for staff.
     actor_id: 'uuid',
     before: 'text',
-    // For a decision, its measures, separated by spaces.
+    // For a decision, its measures, separated by spaces. A link's code is in `after` when it is created, and in `before` when it is revoked.
     after: 'text',
     // Set for a step of a revert, which is not listed: the number of the subject's actions that it takes back.
     undoes: 'int',
@@ -81,6 +81,9 @@ const entries = readModelTable({
       channel && measures.some((measure) => measure !== 'TRANSFER_OWNERSHIP')
         ? toEntry('DECISION', undefined, context, { authority: 'STAFF', after: measures.join(' '), user_id: channel.managerId ?? null })
         : [],
+    ChannelLinkCreated: ({ code, by }, context) => toEntry('LINK', by, context, { after: code }),
+    ChannelLinkEnded: ({ code, revokedBy }, context) =>
+      revokedBy ? toEntry('LINK', revokedBy === context.user ? undefined : revokedBy, context, { before: code }) : [],
     ChannelPostRemoved: toRemovalEntry(true),
     PostRemoved: toRemovalEntry(true),
     PostRestored: toRemovalEntry(false),

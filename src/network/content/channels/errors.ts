@@ -11,6 +11,7 @@ export const channelErrors = {
   'not-a-channel-manager': serverMessage('error.notChannelManager'),
   'not-the-channel-owner': serverMessage('error.notChannelOwner'),
   'channel-invitation-declined': serverMessage('error.channelInvitationDeclined'),
+  'cannot-ban-self': serverMessage('error.cannotBanSelf'),
   'cannot-ban-staff': serverMessage('error.cannotBanStaff'),
   'user-not-in-channel': serverMessage('error.userNotInChannel'),
   'user-not-a-channel-manager': serverMessage('error.userNotChannelManager'),

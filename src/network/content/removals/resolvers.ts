@@ -46,6 +46,10 @@ export const resolvers = {
     removed: ({ postId, deleted }, _, context) => (deleted ? loadRemovedPost(context, postId) : null),
   },
 
+  ThreadLine: {
+    removedPost: ({ id, deleted }, _, context) => (deleted ? loadRemovedPost(context, id) : null),
+  },
+
   ChannelPostRemoval: {
     post: ({ postId }, _, context) => loadRemovedPost(context, postId),
   },

@@ -18,7 +18,7 @@ export type ChannelCreators = 'EVERYONE' | 'STAFF' | 'NOBODY';
 
 export type ChannelList = 'ALL' | 'JOINED' | 'INVITED';
 
-export type ChannelLogAction = 'POST_REMOVED' | 'POST_RESTORED' | 'POST_PINNED' | 'POST_UNPINNED' | 'THREAD_LOCKED' | 'THREAD_UNLOCKED' | 'MEMBER_INVITED' | 'INVITATION_WITHDRAWN' | 'MEMBER_ADMITTED' | 'REQUEST_DECLINED' | 'MEMBER_REMOVED' | 'MEMBER_BANNED' | 'MEMBER_UNBANNED' | 'MEMBER_PROMOTED' | 'MANAGER_DEMOTED' | 'OWNER_CHANGED' | 'NAME_CHANGED' | 'DESCRIPTION_CHANGED' | 'PICTURE_CHANGED' | 'ACCESS_CHANGED' | 'POSTING_CHANGED' | 'NOTIFY_DEFAULT_CHANGED' | 'CHANNEL_MODERATED' | 'ACTIONS_REVERTED';
+export type ChannelLogAction = 'POST_REMOVED' | 'POST_RESTORED' | 'POST_PINNED' | 'POST_UNPINNED' | 'THREAD_LOCKED' | 'THREAD_UNLOCKED' | 'MEMBER_INVITED' | 'INVITATION_WITHDRAWN' | 'MEMBER_ADMITTED' | 'REQUEST_DECLINED' | 'MEMBER_REMOVED' | 'MEMBER_BANNED' | 'MEMBER_UNBANNED' | 'MEMBER_PROMOTED' | 'MANAGER_DEMOTED' | 'OWNER_CHANGED' | 'LINK_CREATED' | 'LINK_REVOKED' | 'NAME_CHANGED' | 'DESCRIPTION_CHANGED' | 'PICTURE_CHANGED' | 'ACCESS_CHANGED' | 'POSTING_CHANGED' | 'NOTIFY_DEFAULT_CHANGED' | 'CHANNEL_MODERATED' | 'ACTIONS_REVERTED';
 
 export type ChannelLogAuthority = 'MANAGER' | 'SERVER' | 'STAFF';
 
@@ -238,6 +238,7 @@ export interface CreateChannelLinkInput {
   readonly days: number;
   readonly uses?: number | null;
   readonly allowSignUp: boolean;
+  readonly commandId?: string | null;
 }
 
 export interface CreateFilterInput {
@@ -254,6 +255,7 @@ export interface CreateInvitationInput {
   readonly days: number;
   readonly note: string;
   readonly channels?: ReadonlyArray<string> | null;
+  readonly commandId?: string | null;
 }
 
 export interface CreateListInput {
@@ -1159,6 +1161,7 @@ export interface ObjectTypes {
     readonly createdAt: number;
     readonly id: string;
     readonly isReverted: boolean;
+    readonly linkUsedBy: ReadonlyArray<string>;
     readonly measures: ReadonlyArray<ChannelMeasure>;
     readonly post?: Source<'Post'> | null;
     readonly postId?: string | null;
@@ -2544,6 +2547,7 @@ export interface ObjectTypes {
   ThreadActivity: {
     readonly firstPost?: Source<'Post'> | null;
     readonly firstUnreadReply?: Source<'Post'> | null;
+    readonly isLocked: boolean;
     readonly isUnread: boolean;
     readonly replyCount: number;
     readonly threadId: string;
@@ -2559,6 +2563,7 @@ export interface ObjectTypes {
     readonly id: string;
     readonly parentId?: string | null;
     readonly post?: Source<'Post'> | null;
+    readonly removedPost?: Source<'RemovedPost'> | null;
     readonly viewerMayHide: boolean;
     readonly viewerMayUnhide: boolean;
   };

@@ -229,3 +229,25 @@ test('a member who shares a subscription with a manager does not receive the lin
   }
   expect(streams.map(({ entries }) => entries[1])).toEqual([[{ code }], []].map((links) => ({ node: { channel: { links } } })));
 });
+
+test('a repeated command id creates no second link or invitation, and revives none that was revoked', async () => {
+  const { id } = await openClub('OPEN');
+  const staff = site.mod;
+  const own = (await staff.ask('mutation { it: createChannel(input: { name: "Own", access: OPEN }) { channel { id } } }')).it.channel.id;
+  const link = async (commandId = 'once') => (await createLink(staff, own, `allowSignUp: true commandId: "${commandId}"`)).code;
+  const invite = async (by = staff) =>
+    (await by.ask(`mutation { it: createInvitation(input: { channels: ["${id}"] commandId: "once" }) { invitation { code } } }`)).it
+      .invitation.code;
+  const open = async () => {
+    const { invitations, channel } = await staff.ask(`{ invitations { createdBy } channel(id: "${own}") { links { code } } }`);
+    return [channel.links.length, invitations.filter(({ createdBy }: { createdBy: string }) => createdBy === staff.handle).length];
+  };
+  const [links, invitations] = [await Promise.all([link(), link()]), await Promise.all([invite(), invite()])];
+  expect([new Set([...links, await link()]).size, new Set([...invitations, await invite()]).size, await open()]).toEqual([1, 1, [1, 2]]);
+  expect(await invite(site.mod2), 'each user has their own ids').not.toBe(invitations[0]);
+
+  await staff.act('revokeChannelLink', `id: "${own}" code: "${links[0]}"`);
+  await staff.ask(`mutation { endInvitation(code: "${invitations[0]}") { userErrors { code } } }`);
+  expect([await link(), await invite(), await open()]).toEqual([links[0], invitations[0], [0, 0]]);
+  expect(await link('twice')).not.toBe(links[0]);
+});

@@ -148,6 +148,74 @@ test('a revert leaves those whom the manager let in, unless the owner chooses th
   expect(await Promise.all([approved, linked].map(roleOf))).toEqual(['NONE', 'NONE']);
 });
 
+test.for(['APPROVAL', 'OPEN'] as const)(
+  'a readmission keeps what was unread, and joining again does not, with the access %s',
+  async (access) => {
+    const { manager, ann, ben, setRole, act, read, post, revert } = await openManagedClub(access);
+    const unread = async () =>
+      (await read(ben, 'viewerActivity { unreadThreads { firstPost { text } } }')).viewerActivity.unreadThreads.map(
+        ({ firstPost }: { firstPost: { text: string } }) => firstPost.text,
+      );
+    await post(manager, 'Read');
+    await act(ben, 'markChannelRead');
+    await post(manager, 'Unread');
+    for (const role of ['BANNED', 'NONE']) {
+      await setRole(ben, role, ann);
+      await post(manager, `Missed as ${role}`);
+      await revert();
+    }
+    expect(await unread()).toEqual(['Missed as NONE', 'Missed as BANNED', 'Unread']);
+
+    const joinAgain = async () => [await setRole(ben, 'INVITED'), await act(ben, 'joinChannel')];
+    await act(ben, 'leaveChannel');
+    await post(manager, 'While away');
+    await joinAgain();
+    expect(await unread()).toEqual([]);
+    await post(manager, 'Back');
+    await setRole(ben, 'BANNED', ann);
+    await revert();
+    expect(await unread()).toEqual(['Back']);
+  },
+);
+
+test('the log lists links, and keeps who used one after it has ended', async () => {
+  const { id, manager, ann, outsider, setRole, act, log } = await openManagedClub('OPEN');
+  const [first, second, guest] = [await createLink(ann, id), await createLink(ann, id), await join()];
+  await outsider.act('joinChannelByLink', `code: "${first.code}"`);
+  await guest.act('joinChannelByLink', `code: "${second.code}"`);
+  await act(manager, 'revokeChannelLink', `code: "${first.code}"`);
+  await setRole(ann, 'MEMBER');
+  expect(await log(manager, 'first: 4', 'action actor { handle } linkUsedBy')).toEqual([
+    { action: 'MANAGER_DEMOTED', actor: { handle: manager.handle }, linkUsedBy: [] },
+    { action: 'LINK_REVOKED', actor: { handle: manager.handle }, linkUsedBy: [outsider.handle] },
+    { action: 'LINK_CREATED', actor: { handle: ann.handle }, linkUsedBy: [guest.handle] },
+    { action: 'LINK_CREATED', actor: { handle: ann.handle }, linkUsedBy: [outsider.handle] },
+  ]);
+  await guest.act('deleteAccount', `password: "${password}"`);
+  expect((await log(manager, 'first: 3', 'linkUsedBy'))[2]).toEqual({ linkUsedBy: [] });
+});
+
+test('a manager cannot ban themselves, also while they remove their own post', async () => {
+  const { ann, setRole, roleOf, post } = await openManagedClub();
+  const { id } = await post(ann, 'Oops');
+  expect([await setRole(ann, 'BANNED', ann), await ann.act('removePost', `id: "${id}" ban: true`), await roleOf(ann)]).toEqual([
+    'cannot-ban-self',
+    'cannot-ban-self',
+    'MANAGER',
+  ]);
+});
+
+test('a thread shows a removed post only to its author and to those who can restore it', async () => {
+  const { manager, ann, ben, addMember, post } = await openManagedClub();
+  const [first, other] = [await post(manager, 'Agenda'), await addMember()];
+  const rude = await ben.post('Rude', { inReplyTo: first.id });
+  await other.post('Calm down', { inReplyTo: rude.id });
+  await actOn(rude, manager, 'removePost');
+  const query = `{ post(id: "${first.id}") { linesBelow { deleted removedPost { text } } } }`;
+  const lines = await Promise.all([ann, ben, other].map(async (user) => (await user.ask(query)).post.linesBelow[0]));
+  expect(lines).toEqual([{ text: 'Rude' }, { text: 'Rude' }, null].map((removedPost) => ({ deleted: true, removedPost })));
+});
+
 test('an intruder cannot stay by stepping down', async () => {
   const { ann, outsider, setRole, act, roleOf, revert } = await openManagedClub();
   await act(outsider, 'joinChannel');

@@ -43,6 +43,7 @@ export async function setChannelRole(context: Context, { id, user, role: wanted,
   const role = wanted === 'INVITED' && current === 'REQUESTED' ? 'MEMBER' : wanted;
   if (role === 'INVITED') return invite(context, { channelId, userId, hasLapsedInvitation, commandId, formerRole: current });
   if (current === 'MANAGER' && userId !== context.viewerId && !hasOwnersRights(context, view)) return fail('not-the-channel-owner', 'user');
+  if (role === 'BANNED' && userId === manager.by) return fail('cannot-ban-self', 'user');
   if (role === 'BANNED' && view.channel.access === 'OPEN' && !isProduct(context) && (await findRole(context.services, userId)) !== null)
     return fail('cannot-ban-staff', 'user');
 

@@ -1,10 +1,20 @@
-import { hash } from 'node:crypto';
+import { createHmac, hash } from 'node:crypto';
 import type { Random } from '../../../../platform/random.ts';
 
 /** Crockford's Base32 omits i, l, o and u, which makes codes easier to copy by hand. 16 characters give 80 bits. */
 const alphabet = '0123456789abcdefghjkmnpqrstvwxyz';
 
-export const newCode = (random: Random): string => Array.from(random.bytes(16), (byte) => alphabet[byte % alphabet.length]).join('');
+const toCode = (bytes: Uint8Array): string => Array.from(bytes.subarray(0, 16), (byte) => alphabet[byte % alphabet.length]).join('');
+
+export const newCode = (random: Random): string => toCode(random.bytes(16));
+
+/** Gives every attempt of a request the same code. A command id can be guessed, so the key is the log's namespace, as for media URLs. */
+export const codeOfRequest = (namespace: string, request: readonly unknown[]): string =>
+  toCode(
+    createHmac('sha256', namespace)
+      .update(`invitation code ${JSON.stringify(request)}`)
+      .digest(),
+  );
 
 /** The code is in the URL fragment, so proxies do not log it. */
 export const invitationUrl = ({ code, isLink }: { readonly code: string; readonly isLink?: boolean }, publicUrl: string): string =>

@@ -49,6 +49,7 @@ const selectUsable = `select uses_max - cardinality(used_by) as "usesLeft", ${be
   and (cardinality(used_by) < uses_max or $3::uuid = any(used_by)) and ${hasValidIssuer('invitations', '$4')} and not (${isOnHold})
   and ${isAllowedByLink(`link.expires_at > $2 and ${isLinkActive} and ${hasUseFor('$3::uuid')}`)}`;
 
+/** Repeating a code changes nothing, even if its invitation has ended. */
 export async function createInvitation(
   ports: OutboxPorts & Pick<GatewayServices, 'random'>,
   { uses, note, channelIds = [], code = newCode(ports.random) }: InvitationOptions,
@@ -56,7 +57,8 @@ export async function createInvitation(
   expiresAt: number,
 ): Promise<Invitation> {
   const [created] = await ports.database.query<Invitation>({
-    text: `insert into starling.invitations (${sharedColumns}) values ($1, $2, $3, $4, $5, $6, $7, $8, $9) returning ${columns}`,
+    text: `insert into starling.invitations (${sharedColumns}) values ($1, $2, $3, $4, $5, $6, $7, $8, $9)
+      on conflict (code) do update set code = excluded.code returning ${columns}`,
     values: [
       code,
       note,
@@ -84,6 +86,11 @@ export function listInvitations(
         and ($3::uuid is null or issuer_id = $3) order by created_at desc`,
     values: [clock.now(), operators?.named ?? null, onlyOf],
   });
+}
+
+/** `code` must be normalized. */
+export async function findInvitation({ database }: OutboxPorts, code: string): Promise<Invitation | undefined> {
+  return (await database.query<Invitation>({ text: `select ${columns} from ${currentInvitations} where ${hasCode}`, values: [code] }))[0];
 }
 
 /** `code` must be normalized. */

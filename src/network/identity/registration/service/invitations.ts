@@ -9,7 +9,7 @@ import { withLease } from '../../accounts/lease.ts';
 import { findUsersById } from '../../accounts/queries.ts';
 import { authorizeModerator, catchUp, isCommandLine, type Caller, type CommandLine } from '../../roles/caller.ts';
 import { recordAdmission, tryRecordAdmission } from './applications.ts';
-import { isInvitationId, normalizeCode } from '../invitations/codes.ts';
+import { codeOfRequest, isInvitationId, normalizeCode } from '../invitations/codes.ts';
 import {
   createInvitation,
   endInvitation,
@@ -17,23 +17,25 @@ import {
   readInvitedHandles,
   type Invitation,
   type InvitationOptions,
+  findInvitation,
   findIssuerName,
   findCodeById,
 } from '../invitations/store.ts';
 import type { Context, NetworkServices } from '../../../model/context.ts';
 import { smallCommunity } from '../../../instance/small-community/setting.ts';
 import { rethrowAsApiError } from '../../../model/settings/append-failure.ts';
-import { sendCommand } from '../../../../gateway/send-command.ts';
+import { parseClientCommandId, sendCommand } from '../../../../gateway/send-command.ts';
 import { findRole } from '../../roles/roles.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import { isLimited } from '../../../visibility/accounts-sql.ts';
 import { isInvitationValid } from './register.ts';
 import { parseInvitationChannels } from './invitation-channels.ts';
+import type { IdempotentInput } from '../../../model/result.ts';
 
 // Actions by logged-in users are added to the moderation record. Command-line actions are not, because they have no account.
 // In a small community, members who are not staff can create a few invitations, and list and revoke their own.
 
-interface InvitationInput extends Omit<InvitationOptions, 'channelIds' | 'code'> {
+interface InvitationInput extends Omit<InvitationOptions, 'channelIds' | 'code'>, IdempotentInput {
   /** The command line cannot include channels. */
   readonly channels?: readonly string[] | null;
   /** The link whose code the invitation shares. Its channel need not be the viewer's own, because all managers can see and revoke a link. */
@@ -47,6 +49,8 @@ export async function invite(caller: Caller, input: InvitationInput): Promise<In
   const until = checkOptions(caller, input, limits.invitationUsesMax, limits.invitationDaysMax);
   if (isCommandLine(caller)) return createInvitation(caller.services, input, issuer, until);
   const options = await parseOptions(caller, input);
+  const original = await findOriginal(caller, options);
+  if (original) return original;
   // Record the action first, so that no invitation is missing from the moderation record.
   await recordAdmission(caller, { kind: 'INVITATION_CREATED', by: viewerOf(caller), count: input.uses, until });
   return createInvitation(caller.services, options, issuer, until);
@@ -61,12 +65,19 @@ async function inviteAsMember(context: Context, input: InvitationInput): Promise
   const until = checkOptions(context, input, limits.memberInvitationUsesMax, limits.memberInvitationDaysMax);
   const options = await parseOptions(context, input);
   return withLease(services, `invitations of ${issuer.id}`, async () => {
+    const original = await findOriginal(context, options);
+    if (original) return original;
     if ((await listInvitations(services, issuer.id)).length >= limits.memberInvitationsMax)
       throw badUserInput(serverMessage('error.tooManyInvitations', { max: limits.memberInvitationsMax }));
     const recorded = await sendCommand(context, { type: 'RecordMemberInvitation', count: input.uses, until }, null);
     if (!recorded.accepted) throw apiError('FORBIDDEN');
     return createInvitation(services, options, issuer, until);
   });
+}
+
+/** The invitation that an earlier attempt of the request has created. */
+async function findOriginal({ services }: Context, { code }: InvitationOptions): Promise<Invitation | undefined> {
+  return code === undefined ? undefined : findInvitation(services, code);
 }
 
 export async function isInvitingMember(context: Context): Promise<boolean> {
@@ -86,13 +97,18 @@ function checkOptions({ services }: Caller, { uses, days }: InvitationOptions, u
   return services.clock.now() + days * 86_400_000;
 }
 
-async function parseOptions(context: Context, { uses, days, note, channels, link }: InvitationInput): Promise<InvitationOptions> {
+async function parseOptions(context: Context, input: InvitationInput): Promise<InvitationOptions> {
+  const { uses, days, note, channels, link } = input;
+  const { commandId } = parseClientCommandId(input.commandId);
   if (link) return { uses, days, note, code: link.code, channelIds: [link.channelId] };
   return {
     uses,
     days,
     note: parseLine(note, 'note', limits.siteNameLengthMax),
     channelIds: await parseInvitationChannels(context, channels ?? []),
+    ...(commandId && {
+      code: codeOfRequest(context.services.namespace, ['site', context.viewerId, commandId, uses, days, note, channels]),
+    }),
   };
 }
 
