@@ -23,10 +23,13 @@ export class ApiError extends Error {
   readonly code: string;
   readonly messageId: ServerMessage['messageId'];
   readonly retryAfterMs: number | undefined;
+  /** What the server sent. Unlike `message`, it may be meant for developers. */
+  readonly reason: ServerMessage;
 
   constructor(reason: string | ServerMessage, code: string, retryAfterMs?: number) {
     const message = typeof reason === 'string' ? { message: reason } : reason;
-    super(translateServerMessage(message));
+    super(typeof reason !== 'string' && isForDevelopers(reason, code) ? t('form.invalid') : translateServerMessage(message));
+    this.reason = message;
     this.messageId = message.messageId;
     this.code = code;
     this.retryAfterMs = retryAfterMs;
@@ -39,6 +42,13 @@ export class ApiError extends Error {
     return ['OFFLINE', 'TIMEOUT', 'OVERLOADED', 'NOT_CAUGHT_UP', 'UPGRADING'].includes(this.code);
   }
 }
+
+/** The name of the API's argument that a message is about. */
+export const argumentOf = ({ messageParameters }: ServerMessage): string | undefined =>
+  messageParameters?.find(({ name }) => name === 'field')?.value;
+
+const isForDevelopers = (reason: ServerMessage, code: string): boolean =>
+  code === 'BAD_USER_INPUT' && (!reason.messageId || argumentOf(reason) !== undefined);
 
 interface GraphqlResponse<T> {
   readonly data?: T | null;

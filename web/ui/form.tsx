@@ -1,7 +1,8 @@
 import type { ComponentChildren } from 'preact';
 import { useRef, useState } from 'preact/hooks';
-import type { ApiError } from '../base/api.ts';
-import { locale, t } from '../base/texts.ts';
+import { createSubmitter } from '../base/submission.ts';
+import { explainProblem } from './form-problem.ts';
+import { hideLengths, showLength } from './length-counter.ts';
 import { useUnsavedChanges } from './unsaved-changes.tsx';
 import './form.css';
 
@@ -24,6 +25,7 @@ interface FormProps {
 export function Form({ submit, kind = 'main', isGuarded = true, onSubmit, children }: FormProps) {
   const ref = useRef<HTMLFormElement>(null);
   const save = useUnsavedChanges(ref);
+  const [runSubmission] = useState(createSubmitter);
   const [problem, setProblem] = useState('');
   const [isBusy, setBusy] = useState(false);
   const run = async (event: SubmitEvent) => {
@@ -34,14 +36,22 @@ export function Form({ submit, kind = 'main', isGuarded = true, onSubmit, childr
     setProblem('');
     try {
       const entered = Object.fromEntries(new FormData(form)) as FormValues;
-      if (await save(async () => (await onSubmit(entered)) !== 'unsaved')) form.reset();
+      if (await save(async () => (await runSubmission(() => onSubmit(entered))) !== 'unsaved')) form.reset();
     } catch (error) {
-      setProblem(messageOf(error as ApiError));
+      setProblem(explainProblem(error as Error, form));
     }
     setBusy(false);
   };
   return (
-    <form class="form" ref={ref} data-unguarded={isGuarded ? undefined : true} aria-busy={isBusy} onSubmit={(event) => void run(event)}>
+    <form
+      class="form"
+      ref={ref}
+      data-unguarded={isGuarded ? undefined : true}
+      aria-busy={isBusy}
+      onInput={({ target }) => showLength(target as HTMLInputElement)}
+      onReset={({ currentTarget }) => hideLengths(currentTarget)}
+      onSubmit={(event) => void run(event)}
+    >
       {children}
       <p class="error" role="alert">
         {problem}
@@ -51,14 +61,4 @@ export function Form({ submit, kind = 'main', isGuarded = true, onSubmit, childr
       </button>
     </form>
   );
-}
-
-const relativeTime = new Intl.RelativeTimeFormat(locale);
-
-function messageOf({ message, messageId, retryAfterMs = 0 }: ApiError): string {
-  const minutes = Math.ceil(retryAfterMs / 60_000);
-  // Other rate limits have messages that name their cause.
-  return messageId === 'error.tooManyAttempts' && minutes > 0
-    ? t('common.tooManyAttemptsUntil', { when: relativeTime.format(minutes, 'minute') })
-    : message;
 }

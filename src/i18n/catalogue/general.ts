@@ -229,4 +229,20 @@ export const generalTexts = {
     ar: 'إظهار {field}',
   },
   'common.loading': { en: 'Loading', de: 'Wird geladen', es: 'Cargando', fr: 'Chargement', ja: '読み込み中', ar: 'جارٍ التحميل' },
+  'form.invalid': {
+    en: 'Something that you entered is not valid. Check it and try again.',
+    de: 'Eine deiner Eingaben ist ungültig. Prüf sie und versuch es noch einmal.',
+    es: 'Algo de lo que escribiste no es válido. Revísalo e inténtalo de nuevo.',
+    fr: 'Une de tes saisies n’est pas valide. Vérifie-la et réessaie.',
+    ja: '入力内容に誤りがあります。確認してもう一度お試しください。',
+    ar: 'بعض ما أدخلته غير صالح. راجعه وحاول مجددًا.',
+  },
+  'form.range': {
+    en: 'From 1 to {max}',
+    de: 'Von 1 bis {max}',
+    es: 'De 1 a {max}',
+    fr: 'De 1 à {max}',
+    ja: '1〜{max}',
+    ar: 'من 1 إلى {max}',
+  },
 } as const satisfies Texts;

@@ -1,5 +1,6 @@
 import { newCommandId } from '../../../client/src/request.ts';
 import { ApiError, execute } from '../../base/api.ts';
+import { commandIdOf } from '../../base/submission.ts';
 import { logInWithPass } from './suspension-pass.ts';
 import type { Operation, NoVariables } from '../../base/operation.ts';
 import type { ServerMessage } from '../../../src/i18n/server-message.ts';
@@ -22,11 +23,12 @@ export interface CommandInput {
 export type Mutation<Result, Input> = Operation<{ readonly result: Result & Payload }, { readonly input: Input }>;
 
 /**
- * Sends a mutation and retries transient failures. Every attempt has the same `commandId`, so it takes effect only once.
+ * Sends a mutation and retries transient failures. Every attempt has the same `commandId`, so it takes effect only once. That also holds
+ * if the user submits a failed `Form` again.
  * @throws {ApiError} also with the code of a `userError`.
  */
 export async function mutate<T, Input extends CommandInput>(document: Mutation<T, Input>, input: NoInfer<Input>): Promise<T> {
-  const variables = { input: { commandId: newCommandId(), ...input } };
+  const variables = { input: { commandId: commandIdOf(JSON.stringify([document, input]), newCommandId()), ...input } };
   for (const delayMs of retryDelaysMs) {
     try {
       return await mutateOnce(document, variables);

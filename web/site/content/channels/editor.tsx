@@ -17,6 +17,7 @@ import {
 } from './operations.generated.ts';
 import type { ChannelProps } from './state.ts';
 import { accessNames, ChannelImage } from './summary.tsx';
+import { formLimits } from '../../../ui/form-limits.ts';
 
 const accessHints: Readonly<Record<ChannelAccess, string>> = {
   OPEN: t('channels.openHint'),
@@ -65,10 +66,13 @@ function Editor({ channel, submit, onSave }: EditorProps) {
   useEffect(() => () => closing.abort(), []);
   const preview = useObjectUrl(file ?? undefined);
   const source = file === undefined ? channel?.picture?.previewUrl : file ? preview : undefined;
+  // A retry must name the same upload, or it would count as a new request.
+  const uploadIds = useMemo(() => new WeakMap<File, string>(), []);
+  const upload = (chosen: File) =>
+    sendImage(chosen, { purpose: 'avatar', onProgress: setProgress, signal: closing.signal }).finally(() => setProgress(undefined));
   const save = async ({ name = '', description = '', access = 'OPEN', posting, notifyDefault }: FormValues) => {
-    const picture =
-      file &&
-      (await sendImage(file, { purpose: 'avatar', onProgress: setProgress, signal: closing.signal }).finally(() => setProgress(undefined)));
+    if (file && !uploadIds.has(file)) uploadIds.set(file, await upload(file));
+    const picture = file && uploadIds.get(file);
     await onSave({
       name,
       description,
@@ -93,11 +97,26 @@ function Editor({ channel, submit, onSave }: EditorProps) {
       </div>
       <label class="field">
         <span>{t('common.name')}</span>
-        <input class="input" name="name" dir="auto" autocomplete="off" required defaultValue={channel?.name} />
+        <input
+          class="input"
+          name="name"
+          data-length-max={formLimits.nameGraphemesMax}
+          dir="auto"
+          autocomplete="off"
+          required
+          defaultValue={channel?.name}
+        />
       </label>
       <label class="field">
         <span>{t('channels.description')}</span>
-        <textarea class="input" name="description" dir="auto" rows={4} defaultValue={channel?.description} />
+        <textarea
+          class="input"
+          name="description"
+          data-length-max={formLimits.channelDescriptionGraphemesMax}
+          dir="auto"
+          rows={4}
+          defaultValue={channel?.description}
+        />
       </label>
       <RuleFields channel={channel} />
       {progress !== undefined && <progress class="progress" aria-label={t('profile.uploading')} value={progress} />}

@@ -5,6 +5,7 @@ import { mutate } from '../../model/mutate.ts';
 import './lists.css';
 import { ToggleButton, type ToggleProps } from '../../../ui/toggle-button.tsx';
 import { removeFromListMutation, createListMutation, addToListMutation } from './operations.generated.ts';
+import { formLimits } from '../../../ui/form-limits.ts';
 
 /** Incremented whenever a list changes, to invalidate cached views. */
 export const listsVersion = signal(0);
@@ -23,7 +24,7 @@ export function NewList({ onCreated }: { readonly onCreated: (id: string) => voi
     <Form submit={t('lists.create')} onSubmit={create}>
       <label class="field">
         <span>{t('lists.newName')}</span>
-        <input class="input" name="title" dir="auto" autocomplete="off" required />
+        <input class="input" name="title" data-length-max={formLimits.listTitleLengthMax} dir="auto" autocomplete="off" required />
       </label>
     </Form>
   );

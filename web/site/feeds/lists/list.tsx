@@ -23,6 +23,7 @@ import {
   deleteListMutation,
   type List,
 } from './operations.generated.ts';
+import { formLimits } from '../../../ui/form-limits.ts';
 
 export function ListPage({ id }: { readonly id: string }) {
   // Caching the list lets Back render its posts immediately and restore the scroll position.
@@ -95,7 +96,15 @@ function ListView({ list }: { readonly list: List }) {
           <Form submit={t('common.save')} onSubmit={rename}>
             <label class="field">
               <span>{t('common.name')}</span>
-              <input class="input" name="title" dir="auto" autocomplete="off" defaultValue={title} required />
+              <input
+                class="input"
+                name="title"
+                data-length-max={formLimits.listTitleLengthMax}
+                dir="auto"
+                autocomplete="off"
+                defaultValue={title}
+                required
+              />
             </label>
           </Form>
         </Dialog>

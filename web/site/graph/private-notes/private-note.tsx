@@ -5,6 +5,7 @@ import { Form, type FormValues } from '../../../ui/form.tsx';
 import { Query, type Reload } from '../../components/query.tsx';
 import { mutate } from '../../model/mutate.ts';
 import { privateNoteQuery, setPrivateNoteMutation } from './operations.generated.ts';
+import { formLimits } from '../../../ui/form-limits.ts';
 import './private-note.css';
 
 /** The viewer's note on another user's profile. */
@@ -41,7 +42,14 @@ function EditableNote({ handle, note, onSaved }: { readonly handle: string; read
           <Form submit={t('common.save')} onSubmit={save}>
             <label class="field">
               <span>{t('common.note')}</span>
-              <textarea class="input" name="text" dir="auto" rows={5} defaultValue={note} />
+              <textarea
+                class="input"
+                name="text"
+                data-length-max={formLimits.privateNoteGraphemesMax}
+                dir="auto"
+                rows={5}
+                defaultValue={note}
+              />
               <small>{t('privateNotes.hint')}</small>
             </label>
           </Form>

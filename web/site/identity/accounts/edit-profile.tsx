@@ -12,6 +12,7 @@ import { UserAvatar, ProfileHeader } from '../../components/user-avatar.tsx';
 import type { Profile } from '../../model/fragments.generated.ts';
 import { FieldsEditor } from './fields-editor.tsx';
 import { updateProfileMutation } from './operations.generated.ts';
+import { formLimits } from '../../../ui/form-limits.ts';
 import './edit-profile.css';
 
 /** The sizes that the server stores, in pixels. */
@@ -86,11 +87,11 @@ export function EditProfile({ profile, onClose }: { readonly profile: Profile; r
         </div>
         <label class="field">
           <span>{t('profile.displayName')}</span>
-          <input class="input" name="name" dir="auto" defaultValue={profile.name} />
+          <input class="input" name="name" data-length-max={formLimits.nameGraphemesMax} dir="auto" defaultValue={profile.name} />
         </label>
         <label class="field">
           <span>{t('profile.bio')}</span>
-          <textarea class="input" name="bio" dir="auto" rows={3} defaultValue={profile.bio} />
+          <textarea class="input" name="bio" data-length-max={formLimits.bioGraphemesMax} dir="auto" rows={3} defaultValue={profile.bio} />
         </label>
         <FieldsEditor fields={fields ?? profile.fields ?? []} onChange={setFields} />
         <label class="check">

@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals';
 import { useEffect, useState } from 'preact/hooks';
-import { execute, token } from '../../../base/api.ts';
-import { rich, t } from '../../../base/texts.ts';
+import { execute, token, type ApiError } from '../../../base/api.ts';
+import { rich, t, translateServerMessage } from '../../../base/texts.ts';
 import { Spinner } from '../../../ui/spinner.tsx';
 import { Form } from '../../../ui/form.tsx';
 import { mutateOnce } from '../../model/mutate.ts';
@@ -25,7 +25,7 @@ const excludedToken = signal<string | null>(null);
 
 /** The OAuth consent page. */
 export function Authorize() {
-  const [request, setRequest] = useState<Request | Error>();
+  const [request, setRequest] = useState<Request | ApiError>();
   useEffect(() => {
     applyForceLogin();
     void execute(appRequestQuery, { query: location.search }).then(({ appRequest }) => setRequest(appRequest), setRequest);
@@ -35,7 +35,8 @@ export function Authorize() {
     return (
       <LoginPage title={t('common.failed')}>
         <p role="alert" dir="auto">
-          {request.message}
+          {/* The app's developer needs to know what is wrong with its request. */}
+          {translateServerMessage(request.reason)}
         </p>
       </LoginPage>
     );

@@ -24,6 +24,7 @@ import {
   type Joining,
 } from './operations.generated.ts';
 import { mutateOnce } from '../../model/mutate.ts';
+import { formLimits } from '../../../ui/form-limits.ts';
 
 interface SignUpData extends RegistrationRulesQuery {
   readonly redirect: PendingRedirect;
@@ -107,12 +108,12 @@ function Join({ redirect, newcomer, about }: SignUpData) {
           <HandleField defaultValue={newcomer.handle ?? ''} hint={t('signUp.usernameHint')} />
           <label class="field">
             <span>{t('profile.displayName')}</span>
-            <input class="input" name="name" dir="auto" defaultValue={newcomer.name ?? ''} />
+            <input class="input" name="name" data-length-max={formLimits.nameGraphemesMax} dir="auto" defaultValue={newcomer.name ?? ''} />
           </label>
           {mode === 'APPROVAL' && (
             <label class="field">
               <span>{t('signUp.reason')}</span>
-              <textarea class="input" name="reason" dir="auto" rows={3} required />
+              <textarea class="input" name="reason" data-length-max={formLimits.siteTextLengthMax} dir="auto" rows={3} required />
             </label>
           )}
           <Rules rules={about.rules} />

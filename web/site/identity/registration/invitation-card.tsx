@@ -8,6 +8,9 @@ import { ShareButtons } from './invitation-link.tsx';
 import { InvitedMembers } from './invited-members.tsx';
 import { endInvitationMutation, type CreateInvitationInput, type RegistrationSettingsQuery } from './operations.generated.ts';
 import { QrCode } from './qr-code.tsx';
+import { formLimits } from '../../../ui/form-limits.ts';
+import { NumberField } from '../../../ui/number-field.tsx';
+import { role } from '../roles/role.ts';
 
 type CardProps = RegistrationSettingsQuery['invitations'][number] & {
   /** On a member's own page, which has no links to the moderation pages. */
@@ -16,23 +19,28 @@ type CardProps = RegistrationSettingsQuery['invitations'][number] & {
 };
 
 export function NewInvitation({ onSubmit }: { readonly onSubmit: (input: CreateInvitationInput) => Promise<void> }) {
+  const isStaff = role.value !== null;
   const submit = ({ note, uses, days, ...rest }: FormValues) =>
     onSubmit({ note, uses: Number(uses), days: Number(days), channels: enteredChannels(rest) });
   return (
     <Form submit={t('invitations.create')} kind="" onSubmit={submit}>
       <label class="field">
         <span>{t('invitations.note')}</span>
-        <input class="input" name="note" dir="auto" autocomplete="off" />
+        <input class="input" name="note" data-length-max={formLimits.siteNameLengthMax} dir="auto" autocomplete="off" />
       </label>
       <div class="registration-numbers">
-        <label class="field">
-          <span>{t('invitations.uses')}</span>
-          <input class="input" name="uses" type="number" required min={1} defaultValue="1" />
-        </label>
-        <label class="field">
-          <span>{t('invitations.days')}</span>
-          <input class="input" name="days" type="number" required min={1} defaultValue="7" />
-        </label>
+        <NumberField
+          name="uses"
+          label={t('invitations.uses')}
+          max={isStaff ? formLimits.invitationUsesMax : formLimits.memberInvitationUsesMax}
+          defaultValue={1}
+        />
+        <NumberField
+          name="days"
+          label={t('invitations.days')}
+          max={isStaff ? formLimits.invitationDaysMax : formLimits.memberInvitationDaysMax}
+          defaultValue={7}
+        />
       </div>
       <ChannelsField />
     </Form>

@@ -1,7 +1,7 @@
 import { t } from '../../../base/texts.ts';
 import { PageHeader } from '../../components/page-header.tsx';
 import { Query } from '../../components/query.tsx';
-import { mutateOnce } from '../../model/mutate.ts';
+import { mutate } from '../../model/mutate.ts';
 import { viewer } from '../../model/viewer.ts';
 import { InvitationCard, NewInvitation } from './invitation-card.tsx';
 import { createInvitationMutation, ownInvitationsQuery } from './operations.generated.ts';
@@ -20,7 +20,7 @@ export function InvitePage() {
               <h2>{t('invitations.title')}</h2>
               <p>{t('invitations.memberHint')}</p>
               {about.joining === 'CLOSED' && <p class="registration-note">{t('invitations.whileClosed')}</p>}
-              <NewInvitation onSubmit={(input) => mutateOnce(createInvitationMutation, { input }).then(reload)} />
+              <NewInvitation onSubmit={(input) => mutate(createInvitationMutation, input).then(reload)} />
               {invitations
                 .filter(({ createdBy }) => createdBy === viewer.value?.handle)
                 .map((each) => (

@@ -1,6 +1,7 @@
 import { rich } from '../../../base/texts.ts';
 import { siteUrl } from '../../../base/urls.ts';
 import { casePath } from '../roles/role.ts';
+import './invited-members.css';
 
 export function InvitedMembers({ handles, linksToCases }: { readonly handles: readonly string[]; readonly linksToCases: boolean }) {
   const links = handles.map((handle) => (

@@ -21,6 +21,7 @@ import { HasAccount } from './has-account.tsx';
 import { savedInvitation } from './invitation.ts';
 import { registrationModeTexts } from '../../instance/about/registration-modes.ts';
 import { signUpQuery, registerMutation, type SignUpQuery } from './operations.generated.ts';
+import { formLimits } from '../../../ui/form-limits.ts';
 import '../accounts/login.css';
 import './registration.css';
 
@@ -153,7 +154,7 @@ function SignUp({
       </label>
       <label class="field">
         <span>{t('profile.displayName')}</span>
-        <input class="input" name="name" autocomplete="name" placeholder={handle} />
+        <input class="input" name="name" data-length-max={formLimits.nameGraphemesMax} autocomplete="name" placeholder={handle} />
       </label>
       <PasswordField isNew hint={t('password.hint')} />
       {sendsMail && (
@@ -166,7 +167,7 @@ function SignUp({
       {mustApply && (
         <label class="field">
           <span>{t('signUp.reason')}</span>
-          <textarea class="input" name="reason" dir="auto" rows={3} required />
+          <textarea class="input" name="reason" data-length-max={formLimits.siteTextLengthMax} dir="auto" rows={3} required />
         </label>
       )}
     </Form>

@@ -17,7 +17,7 @@ import {
   type CreateInvitationInput,
   type Joining,
 } from './operations.generated.ts';
-import { mutateOnce } from '../../model/mutate.ts';
+import { mutate, mutateOnce } from '../../model/mutate.ts';
 import '../../instance/about/about.css';
 import './registration.css';
 import { InvitationCard, NewInvitation } from './invitation-card.tsx';
@@ -53,7 +53,7 @@ function Sections({
         await mutateOnce(setJoiningMutation, { way: chosen });
         showToast(t('registration.saved', { setting: modeNames[chosen] }));
       }
-      await mutateOnce(createInvitationMutation, { input });
+      await mutate(createInvitationMutation, input);
     } finally {
       onChange();
     }

@@ -8,6 +8,7 @@ export type ChannelStatus = 'ACTIVE' | 'DELETED' | 'SUSPENDED';
 
 export type CreateInvitationInput = {
   readonly channels?: ReadonlyArray<string> | null;
+  readonly commandId?: string | null;
   readonly days?: number;
   readonly note?: string;
   readonly uses?: number;

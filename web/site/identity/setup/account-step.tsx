@@ -12,6 +12,7 @@ import { role } from '../roles/role.ts';
 import { redeemSetupLinkMutation } from './operations.generated.ts';
 import { goToStep, progress } from './progress.ts';
 import { Step } from './step.tsx';
+import { formLimits } from '../../../ui/form-limits.ts';
 
 interface AccountProps {
   readonly linkToken: string;
@@ -42,7 +43,7 @@ function NewAccount({ linkToken, sendsMail }: AccountProps) {
         <HandleField autocomplete="username" hint={t('signUp.usernameHint')} />
         <label class="field">
           <span>{t('profile.displayName')}</span>
-          <input class="input" name="name" dir="auto" autocomplete="name" />
+          <input class="input" name="name" data-length-max={formLimits.nameGraphemesMax} dir="auto" autocomplete="name" />
         </label>
         <PasswordField isNew hint={t('password.hint')} />
         {sendsMail && (

@@ -1,4 +1,3 @@
-import { useState } from 'preact/hooks';
 import { execute } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { Form, type FormValues } from '../../../ui/form.tsx';
@@ -19,15 +18,12 @@ export async function needsFirstChannels(): Promise<boolean> {
 
 /** Only a small community gets this step, so it shares the number of the previous one. */
 export function ChannelsStep() {
-  // After a failure, the form can be submitted again without creating a channel twice.
-  const [createdIds] = useState(() => new Map<string, string>());
   const save = async (entered: FormValues) => {
     for (const { posting } of suggestions) {
       const name = entered[posting]?.trim();
       if (!name) continue;
-      const id = createdIds.get(posting) ?? (await mutate(createFirstChannelMutation, { name, access: 'OPEN', posting })).channel!.id;
-      createdIds.set(posting, id);
-      await mutateOnce(makeFirstChannelDefaultMutation, { id });
+      const { channel } = await mutate(createFirstChannelMutation, { name, access: 'OPEN', posting });
+      await mutateOnce(makeFirstChannelDefaultMutation, { id: channel!.id });
     }
     // Back must not offer the channels again.
     goToStep('invite', { replace: true });

@@ -3,7 +3,7 @@ import { t } from '../../../base/texts.ts';
 import { siteUrl } from '../../../base/urls.ts';
 import { fullTime } from '../../../ui/time.tsx';
 import { Query } from '../../components/query.tsx';
-import { mutateOnce } from '../../model/mutate.ts';
+import { mutate } from '../../model/mutate.ts';
 import { viewer } from '../../model/viewer.ts';
 import { LocalLinkNote, ShareButtons } from '../registration/invitation-link.tsx';
 import {
@@ -24,7 +24,7 @@ function findInvitation({ invitations }: RegistrationSettingsQuery) {
 }
 
 export async function ensureInvitation(): Promise<void> {
-  if (!findInvitation(await execute(registrationSettingsQuery))) await mutateOnce(createInvitationMutation, { input: firstInvitation });
+  if (!findInvitation(await execute(registrationSettingsQuery))) await mutate(createInvitationMutation, firstInvitation);
 }
 
 export function InviteStep() {

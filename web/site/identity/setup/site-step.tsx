@@ -9,6 +9,7 @@ import { mutateOnce } from '../../model/mutate.ts';
 import { navigate } from '../../navigation/router.ts';
 import { goToStep, progress, updateProgress } from './progress.ts';
 import { Step } from './step.tsx';
+import { formLimits } from '../../../ui/form-limits.ts';
 
 export function SiteStep() {
   return (
@@ -27,15 +28,32 @@ function SiteForm({ about }: { readonly about: About }) {
     <Form isGuarded={false} submit={t('common.continue')} onSubmit={() => save(name, description, contact)}>
       <label class="field">
         <span>{t('common.name')}</span>
-        <input class="input" name="name" dir="auto" autocomplete="off" required value={name} onInput={onInput} />
+        <input
+          class="input"
+          name="name"
+          data-length-max={formLimits.siteNameLengthMax}
+          dir="auto"
+          autocomplete="off"
+          required
+          value={name}
+          onInput={onInput}
+        />
       </label>
       <label class="field">
         <span>{t('about.description')}</span>
-        <textarea class="input" name="description" dir="auto" rows={3} value={description} onInput={onInput} />
+        <textarea
+          class="input"
+          name="description"
+          data-length-max={formLimits.siteTextLengthMax}
+          dir="auto"
+          rows={3}
+          value={description}
+          onInput={onInput}
+        />
       </label>
       <label class="field">
         <span>{t('about.contact')}</span>
-        <input class="input" name="contact" dir="auto" value={contact} onInput={onInput} />
+        <input class="input" name="contact" data-length-max={formLimits.siteTextLengthMax} dir="auto" value={contact} onInput={onInput} />
         <small>{t('about.contactHint')}</small>
       </label>
       <AppearanceFields />

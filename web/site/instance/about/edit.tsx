@@ -14,6 +14,8 @@ import { Query } from '../../components/query.tsx';
 import { identity, postLength } from '../../../base/site.ts';
 import { describeSiteMutation, setPostLengthMutation, aboutQuery, type About } from './operations.generated.ts';
 import { mutateOnce } from '../../model/mutate.ts';
+import { formLimits } from '../../../ui/form-limits.ts';
+import { NumberField } from '../../../ui/number-field.tsx';
 
 export function EditSite() {
   return (
@@ -54,6 +56,7 @@ function Editor({ about }: { readonly about: About }) {
           <input
             class="input"
             name="name"
+            data-length-max={formLimits.siteNameLengthMax}
             dir="auto"
             autocomplete="off"
             required
@@ -63,6 +66,7 @@ function Editor({ about }: { readonly about: About }) {
         </label>
         <Field
           name="description"
+          data-length-max={formLimits.siteTextLengthMax}
           label={t('about.description')}
           hint={t('about.descriptionHint')}
           rows={3}
@@ -72,6 +76,7 @@ function Editor({ about }: { readonly about: About }) {
         <Field name="rules" label={t('about.rules')} hint={t('about.rulesHint')} rows={6} defaultValue={about.rules.join('\n')} />
         <Field
           name="contact"
+          data-length-max={formLimits.siteTextLengthMax}
           label={t('about.contact')}
           hint={t('about.contactHint')}
 
@@ -79,16 +84,14 @@ function Editor({ about }: { readonly about: About }) {
         />
         <Field
           name="privacy"
+          data-length-max={formLimits.sitePrivacyLengthMax}
           label={t('privacy.title')}
           hint={t('about.privacyHint')}
           rows={6}
 
           defaultValue={about.privacy}
         />
-        <label class="field">
-          <span>{t('about.postLength')}</span>
-          <input class="input" name="length" type="number" min={1} max={10_000} required defaultValue={about.postLength} />
-        </label>
+        <NumberField name="length" label={t('about.postLength')} max={formLimits.postLengthSettingMax} defaultValue={about.postLength} />
         <label class="field">
           <span>{t('about.defaultLanguage')}</span>
           <select class="input" name="language" value={chosen} onChange={(event) => choose(event.currentTarget.value)}>
@@ -120,6 +123,7 @@ interface FieldProps {
   readonly label: string;
   readonly hint: string;
   readonly defaultValue: string;
+  readonly 'data-length-max'?: number;
   /** Omit for a single-line input. */
   readonly rows?: number;
 }

@@ -10,6 +10,7 @@ import type { Conversation } from '../direct-messages/operations.generated.ts';
 import { Recipients, othersMax } from '../direct-messages/recipients.tsx';
 import { addGroupMembersMutation, leaveGroupMutation, renameGroupMutation, removeGroupMemberMutation } from './operations.generated.ts';
 import { UserHandle } from '../../components/user-handle.tsx';
+import { formLimits } from '../../../ui/form-limits.ts';
 
 export type GroupAction = 'rename' | 'add' | 'remove' | 'leave';
 
@@ -102,7 +103,14 @@ export function GroupDialog({ action, details, onChanged, onClose }: GroupDialog
       <Form submit={t('common.save')} onSubmit={({ name = '' }) => rename(name.trim())}>
         <label class="field">
           <span>{t('groups.name')}</span>
-          <input class="input" name="name" dir="auto" autocomplete="off" defaultValue={current} />
+          <input
+            class="input"
+            name="name"
+            data-length-max={formLimits.groupNameGraphemesMax}
+            dir="auto"
+            autocomplete="off"
+            defaultValue={current}
+          />
           <small>{t('groups.nameHint')}</small>
         </label>
         {remoteHint}

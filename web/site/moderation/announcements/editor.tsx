@@ -4,12 +4,13 @@ import { t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { Form } from '../../../ui/form.tsx';
 import { draftOf, saveDraft } from '../../model/drafts.ts';
-import { mutate, mutateOnce, newCommandId } from '../../model/mutate.ts';
+import { mutate, mutateOnce } from '../../model/mutate.ts';
 import { PlainText } from '../evidence/text.tsx';
 import { reloadAnnouncements } from './current.ts';
 import type { Announcement } from './live.generated.ts';
 import { announcements } from './live.ts';
 import { editAnnouncementMutation, publishAnnouncementMutation } from './operations.generated.ts';
+import { formLimits } from '../../../ui/form-limits.ts';
 
 interface EditorProps {
   /** Omit it to publish a new announcement. */
@@ -21,7 +22,6 @@ export function AnnouncementEditor({ announcement, onClose }: EditorProps) {
   const draftKey = `announcement ${announcement?.id ?? 'new'}`;
   const [text, setText] = useState(() => draftOf(draftKey).text || (announcement?.text ?? ''));
   const [end, setEnd] = useState(announcement?.endsAt ? toLocalInput(announcement.endsAt) : '');
-  const [commandId] = useState(newCommandId);
   // Someone else's edit. Once the viewer has been shown it, saving again replaces it.
   const [conflict, setConflict] = useState<Announcement>();
 
@@ -38,9 +38,7 @@ export function AnnouncementEditor({ announcement, onClose }: EditorProps) {
 
   async function save(): Promise<void> {
     const endsAt = end === '' ? null : new Date(end).toISOString();
-    const saved = await (announcement
-      ? edit(conflict ?? announcement, endsAt)
-      : mutate(publishAnnouncementMutation, { text, endsAt, commandId }));
+    const saved = await (announcement ? edit(conflict ?? announcement, endsAt) : mutate(publishAnnouncementMutation, { text, endsAt }));
     saveDraft(draftKey, { text: '' });
     await reloadAnnouncements(saved);
     onClose();
@@ -58,7 +56,9 @@ export function AnnouncementEditor({ announcement, onClose }: EditorProps) {
           <span>{t('announcements.one')}</span>
           <textarea
             class="input"
+            name="text"
             data-unguarded
+            data-length-max={formLimits.announcementLengthMax}
             dir="auto"
             rows={6}
             required

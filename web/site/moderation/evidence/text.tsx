@@ -1,4 +1,5 @@
 import { t } from '../../../base/texts.ts';
+import { formLimits } from '../../../ui/form-limits.ts';
 import './moderation.css';
 
 export function Handle({ of }: { readonly of: string }) {
@@ -34,7 +35,14 @@ export function MessageField({
   return (
     <label class="field">
       <span>{label}</span>
-      <textarea class="input" name="words" dir="auto" rows={2} maxLength={1_000} required={required} />
+      <textarea
+        class="input"
+        name="words"
+        data-length-max={formLimits.moderationWordsGraphemesMax}
+        dir="auto"
+        rows={2}
+        required={required}
+      />
       {hint && <small>{hint}</small>}
     </label>
   );

@@ -8,6 +8,7 @@ import { pendingReport } from '../../model/report-target.ts';
 import { reportMutation } from './operations.generated.ts';
 import { hostOfHandle } from '../../../../src/text/addresses.ts';
 import { site } from '../../../base/site.ts';
+import { formLimits } from '../../../ui/form-limits.ts';
 
 export function ReportDialog() {
   const { value } = pendingReport;
@@ -26,7 +27,7 @@ export function ReportDialog() {
       <Form submit={t('reports.report')} onSubmit={send}>
         <label class="field">
           <span>{t('reports.reason')}</span>
-          <textarea class="input" name="reason" dir="auto" rows={4} required />
+          <textarea class="input" name="reason" data-length-max={formLimits.reportReasonGraphemesMax} dir="auto" rows={4} required />
           <small>{'channelId' in about ? t('channelCases.reasonHint') : t('reports.reasonHint')}</small>
         </label>
         {host && (

@@ -1,0 +1,22 @@
+/** The server's limits that forms show, under the server's names. A test compares them. */
+export const formLimits = {
+  announcementLengthMax: 2_000,
+  bioGraphemesMax: 500,
+  channelDescriptionGraphemesMax: 5_000,
+  channelLinkDaysMax: 30,
+  channelLinkUsesMax: 500,
+  groupNameGraphemesMax: 60,
+  invitationDaysMax: 365,
+  invitationUsesMax: 2_000,
+  listTitleLengthMax: 100,
+  memberInvitationDaysMax: 30,
+  memberInvitationUsesMax: 10,
+  moderationWordsGraphemesMax: 1_000,
+  nameGraphemesMax: 50,
+  postLengthSettingMax: 10_000,
+  privateNoteGraphemesMax: 2_000,
+  reportReasonGraphemesMax: 500,
+  siteNameLengthMax: 60,
+  sitePrivacyLengthMax: 20_000,
+  siteTextLengthMax: 500,
+} as const;
