@@ -297,4 +297,20 @@ export const channelLogTexts = {
     ja: '操作を取り消し',
     ar: 'تم التراجع عن الإجراءات',
   },
+  'channelLog.linkCreated': {
+    en: 'Link created',
+    de: 'Link erstellt',
+    es: 'Enlace creado',
+    fr: 'Lien créé',
+    ja: 'リンクを作成',
+    ar: 'أُنشئ رابط',
+  },
+  'channelLog.linkRevoked': {
+    en: 'Link revoked',
+    de: 'Link widerrufen',
+    es: 'Enlace revocado',
+    fr: 'Lien révoqué',
+    ja: 'リンクを取り消し',
+    ar: 'أُلغي رابط',
+  },
 } as const satisfies Texts;

@@ -40,13 +40,13 @@ export const channelMembersTexts = {
   'channels.withdrawInvitation': { en: 'Withdraw', de: 'Zurückziehen', es: 'Retirar', fr: 'Annuler', ja: '取り消す', ar: 'سحب الدعوة' },
   'channels.manager': { en: 'Manager', de: 'Leitung', es: 'Gestor', fr: 'Gestionnaire', ja: 'マネージャー', ar: 'مدير' },
   'channels.owner': { en: 'Owner', de: 'Eigentümer', es: 'Propietario', fr: 'Propriétaire', ja: 'オーナー', ar: 'المالك' },
-  'channels.stepDownAsOwnerHint': {
-    en: 'You stay a member. The longest-serving of the other managers becomes the owner. To choose someone else, make them the owner first.',
-    de: 'Du bleibst Mitglied. Der Kanal gehört dann der Person, die ihn von den übrigen am längsten leitet. Soll es jemand anderes sein, übergib den Kanal vorher.',
-    es: 'Seguirás siendo miembro. El más antiguo de los demás gestores pasará a ser el propietario. Para elegir a otro, hazlo propietario antes.',
-    fr: 'Tu restes membre. Le plus ancien des autres gestionnaires devient propriétaire. Pour choisir quelqu’un d’autre, nomme-le d’abord propriétaire.',
-    ja: 'メンバーとしては残ります。他のマネージャーのうち最も長く務めている人がオーナーになります。別の人を選ぶには、先にその人をオーナーにしてください。',
-    ar: 'تبقى عضوًا، ويصبح أقدم المديرين الآخرين هو المالك. لاختيار شخص آخر، عيّنه مالكًا أولًا.',
+  'channels.successorHint': {
+    en: 'The longest-serving of the other managers becomes the owner. To choose someone else, make them the owner first.',
+    de: 'Der Kanal gehört dann der Person, die ihn von den übrigen am längsten leitet. Soll es jemand anderes sein, übergib den Kanal vorher.',
+    es: 'El más antiguo de los demás gestores pasará a ser el propietario. Para elegir a otro, hazlo propietario antes.',
+    fr: 'Le plus ancien des autres gestionnaires devient propriétaire. Pour choisir quelqu’un d’autre, nomme-le d’abord propriétaire.',
+    ja: '他のマネージャーのうち最も長く務めている人がオーナーになります。別の人を選ぶには、先にその人をオーナーにしてください。',
+    ar: 'يصبح أقدم المديرين الآخرين هو المالك. لاختيار شخص آخر، عيّنه مالكًا أولًا.',
   },
   'channels.member': { en: 'Member', de: 'Mitglied', es: 'Miembro', fr: 'Membre', ja: 'メンバー', ar: 'عضو' },
   'channels.notMember': {

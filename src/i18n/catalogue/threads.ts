@@ -235,4 +235,12 @@ export const threadsTexts = {
     ja: 'スレッドのロックを解除',
     ar: 'إلغاء قفل السلسلة',
   },
+  'threads.lockedForOthers': {
+    en: 'This thread is locked. You can still reply, for example to say why.',
+    de: 'Dieser Thread ist gesperrt. Du kannst trotzdem antworten, etwa um den Grund zu nennen.',
+    es: 'Este hilo está cerrado. Aun así puedes responder, por ejemplo para explicar por qué.',
+    fr: 'Ce fil est verrouillé. Tu peux quand même répondre, par exemple pour expliquer pourquoi.',
+    ja: 'このスレッドはロックされています。理由の説明などのために、あなたは返信できます。',
+    ar: 'هذه السلسلة مقفلة. ما زال بإمكانك الرد، لتوضيح السبب مثلًا.',
+  },
 } as const satisfies Texts;

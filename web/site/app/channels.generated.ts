@@ -6,12 +6,16 @@ import { mediaFragment, pageInfoFragment, postContentFragment, postFragment, typ
 export type ChannelTimelineQuery = {
   readonly parent: {
     readonly page: PostPage & {
-      readonly edges: ReadonlyArray<{ readonly node: { readonly threadActivity: { readonly replyCount: number } | null } }>;
+      readonly edges: ReadonlyArray<{
+        readonly node: {
+          readonly threadActivity: { readonly replyCount: number; readonly isLocked: boolean } | null;
+        };
+      }>;
     };
   } | null;
 };
 export const channelTimelineQuery = (
-  "query($id:ID!$replies:Boolean!$onlyMedia:Boolean!$first:Int$after:String$atLeast:Position){parent:channel(id:$id atLeast:$atLeast){page:posts(replies:$replies onlyMedia:$onlyMedia first:$first after:$after){...PostPage edges{node{threadActivity{replyCount}}}}}}" + postPageFragment + edgeFragment + pageInfoFragment + postFragment + postContentFragment + userFragment + mediaFragment
+  "query($id:ID!$replies:Boolean!$onlyMedia:Boolean!$first:Int$after:String$atLeast:Position){parent:channel(id:$id atLeast:$atLeast){page:posts(replies:$replies onlyMedia:$onlyMedia first:$first after:$after){...PostPage edges{node{threadActivity{replyCount isLocked}}}}}}" + postPageFragment + edgeFragment + pageInfoFragment + postFragment + postContentFragment + userFragment + mediaFragment
 ) as Operation<ChannelTimelineQuery, {
   readonly id: string;
   readonly replies: boolean;

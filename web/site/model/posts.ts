@@ -4,8 +4,8 @@ import { storeUser } from './users.ts';
 import type { Post } from './fragments.generated.ts';
 import { postQuery } from './operations.generated.ts';
 
-/** In a channel, some queries and subscriptions also state the size of a post's thread. */
-export type StoredPost = Post & { readonly threadActivity?: { readonly replyCount: number } | null };
+/** In a channel, some queries and subscriptions also state the size of a post's thread, and whether it is locked. */
+export type StoredPost = Post & { readonly threadActivity?: { readonly replyCount: number; readonly isLocked?: boolean } | null };
 
 /** Each post is stored once, so a change appears in every list. The value is null for unknown and deleted posts. */
 const posts = new Map<string, Signal<StoredPost | null>>();
@@ -61,6 +61,12 @@ export function clearPosts(): void {
 export function updatePost(id: string, changes: Partial<StoredPost>): void {
   const cached = cachedPost(id);
   if (cached.peek()) cached.value = { ...cached.peek()!, ...changes };
+}
+
+/** Changes what is known about the thread of a post in a channel. */
+export function updateThreadActivity(id: string, changes: Partial<NonNullable<StoredPost['threadActivity']>>): void {
+  const post = cachedPost(id).peek();
+  if (post?.channel) updatePost(id, { threadActivity: { replyCount: post.replyCount, ...post.threadActivity, ...changes } });
 }
 
 /** The latest reply that the viewer wrote or was notified about. The open thread watches it. */

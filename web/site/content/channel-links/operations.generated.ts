@@ -8,6 +8,7 @@ export type ChannelRole = 'BANNED' | 'INVITED' | 'MANAGER' | 'MEMBER' | 'NONE' |
 
 export type CreateChannelLinkInput = {
   readonly allowSignUp?: boolean;
+  readonly commandId?: string | null;
   readonly days?: number;
   readonly id: string;
   readonly uses?: number | null;

@@ -9,6 +9,7 @@ import { postPath } from '../../model/posts.ts';
 import { RemovalActions } from '../removals/actions.tsx';
 import { RemovalReason, RemovedContent } from '../removals/card.tsx';
 import type { LogEntry } from './operations.generated.ts';
+import { InvitedMembers } from '../../identity/registration/invited-members.tsx';
 
 export const headlines = {
   POST_REMOVED: 'removals.done',
@@ -27,6 +28,8 @@ export const headlines = {
   MEMBER_PROMOTED: 'channelCases.managerAppointed',
   MANAGER_DEMOTED: 'channelLog.demoted',
   OWNER_CHANGED: 'channelLog.newOwner',
+  LINK_CREATED: 'channelLog.linkCreated',
+  LINK_REVOKED: 'channelLog.linkRevoked',
   NAME_CHANGED: 'channelLog.name',
   DESCRIPTION_CHANGED: 'channelLog.description',
   PICTURE_CHANGED: 'channelLog.image',
@@ -40,7 +43,7 @@ export const headlines = {
 const unnamedActors = { MANAGER: 'channelLog.byInactive', SERVER: 'channelLog.bySite', STAFF: 'channelLog.byStaff' } as const;
 
 export function LogRow({ entry, children }: { readonly entry: LogEntry; readonly children: ComponentChildren }) {
-  const { action, measures, createdAt, authority, actor, user, post, isReverted } = entry;
+  const { action, measures, createdAt, authority, actor, user, post, isReverted, linkUsedBy } = entry;
   const removed = action === 'POST_REMOVED' && entry.removedPost;
   return (
     <article class="removal">
@@ -67,6 +70,7 @@ export function LogRow({ entry, children }: { readonly entry: LogEntry; readonly
         </div>
         <Time at={createdAt} />
       </header>
+      {linkUsedBy.length > 0 && <InvitedMembers handles={linkUsedBy} linksToCases={false} />}
       {removed && <RemovalReason reason={removed.reason} />}
       {post && (
         <a class="channel-excerpt" href={siteUrl(postPath(post))}>

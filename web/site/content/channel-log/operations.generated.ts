@@ -4,7 +4,7 @@ import { pageInfoFragment, type PageInfo } from '../../model/fragments.generated
 import { removedPostFragment, type RemovedPost } from '../removals/operations.generated.ts';
 import { type UserError, userErrorFragment } from '../../model/operations.generated.ts';
 
-export type ChannelLogAction = 'ACCESS_CHANGED' | 'ACTIONS_REVERTED' | 'CHANNEL_MODERATED' | 'DESCRIPTION_CHANGED' | 'INVITATION_WITHDRAWN' | 'MANAGER_DEMOTED' | 'MEMBER_ADMITTED' | 'MEMBER_BANNED' | 'MEMBER_INVITED' | 'MEMBER_PROMOTED' | 'MEMBER_REMOVED' | 'MEMBER_UNBANNED' | 'NAME_CHANGED' | 'NOTIFY_DEFAULT_CHANGED' | 'OWNER_CHANGED' | 'PICTURE_CHANGED' | 'POSTING_CHANGED' | 'POST_PINNED' | 'POST_REMOVED' | 'POST_RESTORED' | 'POST_UNPINNED' | 'REQUEST_DECLINED' | 'THREAD_LOCKED' | 'THREAD_UNLOCKED';
+export type ChannelLogAction = 'ACCESS_CHANGED' | 'ACTIONS_REVERTED' | 'CHANNEL_MODERATED' | 'DESCRIPTION_CHANGED' | 'INVITATION_WITHDRAWN' | 'LINK_CREATED' | 'LINK_REVOKED' | 'MANAGER_DEMOTED' | 'MEMBER_ADMITTED' | 'MEMBER_BANNED' | 'MEMBER_INVITED' | 'MEMBER_PROMOTED' | 'MEMBER_REMOVED' | 'MEMBER_UNBANNED' | 'NAME_CHANGED' | 'NOTIFY_DEFAULT_CHANGED' | 'OWNER_CHANGED' | 'PICTURE_CHANGED' | 'POSTING_CHANGED' | 'POST_PINNED' | 'POST_REMOVED' | 'POST_RESTORED' | 'POST_UNPINNED' | 'REQUEST_DECLINED' | 'THREAD_LOCKED' | 'THREAD_UNLOCKED';
 
 export type ChannelLogAuthority = 'MANAGER' | 'SERVER' | 'STAFF';
 
@@ -34,13 +34,14 @@ export type LogEntry = {
   readonly actorId: string | null;
   readonly measures: ReadonlyArray<ChannelMeasure>;
   readonly isReverted: boolean;
+  readonly linkUsedBy: ReadonlyArray<string>;
   readonly actor: { readonly handle: string } | null;
-  readonly user: { readonly handle: string } | null;
+  readonly user: { readonly id: string; readonly handle: string } | null;
   readonly post: { readonly url: string; readonly text: string; readonly contentWarning: string | null } | null;
   readonly removedPost: RemovedPost | null;
   readonly revert: Revert | null;
 };
-export const logEntryFragment = "fragment LogEntry on ChannelLogEntry{id action createdAt authority actorId measures isReverted actor{handle}user{handle}post{url text contentWarning}removedPost{...RemovedPost}revert{...Revert}}";
+export const logEntryFragment = "fragment LogEntry on ChannelLogEntry{id action createdAt authority actorId measures isReverted linkUsedBy actor{handle}user{id handle}post{url text contentWarning}removedPost{...RemovedPost}revert{...Revert}}";
 
 export type ChannelLogQuery = {
   readonly parent: {

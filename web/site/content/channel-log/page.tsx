@@ -10,6 +10,19 @@ import { LogRow } from './entry.tsx';
 import { channelLogQuery, type LogEntry } from './operations.generated.ts';
 import { RevertDialog, RevertProgress } from './revert.tsx';
 
+const irreversible = new Set<LogEntry['action']>([
+  'OWNER_CHANGED',
+  'ACTIONS_REVERTED',
+  'LINK_CREATED',
+  'LINK_REVOKED',
+  'REQUEST_DECLINED',
+  'INVITATION_WITHDRAWN',
+]);
+
+/** A revert also leaves alone what managers did to their own role. */
+const isRevertible = ({ action, actorId, user, isReverted }: LogEntry): boolean =>
+  actorId !== null && !isReverted && !irreversible.has(action) && (action.startsWith('POST_') || user?.id !== actorId);
+
 /** Shows a channel's managers who did what. The owner can undo another manager's actions here. */
 export function ChannelLog(props: ChannelProps) {
   const { id, name, owner, viewerIsOwner } = props.channel;
@@ -22,7 +35,7 @@ export function ChannelLog(props: ChannelProps) {
   const renderItem = (entry: LogEntry) => (
     <LogRow key={entry.id} entry={entry}>
       {entry.revert && <RevertProgress key={entry.revert.isFinished} channelId={id} revert={entry.revert} onFinished={showChanges} />}
-      {viewerIsOwner && entry.actorId && entry.actorId !== owner?.id && !entry.isReverted && (
+      {viewerIsOwner && entry.actorId !== owner?.id && isRevertible(entry) && (
         <div>
           <button class="button small" type="button" onClick={() => choose(entry)}>
             {t('channelLog.revertStart')}

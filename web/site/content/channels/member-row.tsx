@@ -9,6 +9,7 @@ import { RevokeLinksField, revokeLinksIfChosen } from '../channel-links/revoke-f
 import { ConfirmationDialog, type Confirmation } from './confirmation.tsx';
 import { setChannelRoleMutation, transferChannelMutation, type ChannelRole } from './operations.generated.ts';
 import { showError, type ChannelProps } from './state.ts';
+import { RoleConsequences } from './role-consequences.tsx';
 
 const roleNames: Partial<Record<ChannelRole, string>> = {
   MANAGER: t('channels.manager'),
@@ -52,11 +53,12 @@ export function MemberRow({ channel, change, user, listedAs, role: loadedRole, c
       {action}
     </button>
   );
+  const consequences = role === 'MANAGER' && <RoleConsequences channelId={channel.id} handle={handle} isOwner={isOwner} />;
   const item = (icon: MenuItem['icon'], submit: string, next: ChannelRole, title: string, text: string): MenuItem => ({
     icon,
     text: submit,
     isDanger: next === 'NONE',
-    run: () => setConfirmation({ title, text, submit, run: () => setRole(next) }),
+    run: () => setConfirmation({ title, text, submit, fields: consequences, run: () => setRole(next) }),
   });
   const items: MenuItem[] = [];
   if (role === 'MEMBER')
@@ -74,15 +76,7 @@ export function MemberRow({ channel, change, user, listedAs, role: loadedRole, c
         }),
     });
   if (role === 'MANAGER')
-    items.push(
-      item(
-        'down',
-        t('channels.unmakeManager'),
-        'MEMBER',
-        t('channels.confirmUnmake', { handle }),
-        isOwner ? t('channels.stepDownAsOwnerHint') : t('channels.unmakeHint'),
-      ),
-    );
+    items.push(item('down', t('channels.unmakeManager'), 'MEMBER', t('channels.confirmUnmake', { handle }), t('channels.unmakeHint')));
   if (!isViewer(handle) && (role === 'MEMBER' || role === 'MANAGER'))
     items.push(
       item(
@@ -103,7 +97,12 @@ export function MemberRow({ channel, change, user, listedAs, role: loadedRole, c
           title: t('channels.confirmBan', { handle }),
           text: t('channels.banHint'),
           submit: t('channels.ban'),
-          fields: <RevokeLinksField channelId={channel.id} />,
+          fields: (
+            <>
+              {consequences}
+              <RevokeLinksField channelId={channel.id} />
+            </>
+          ),
           run: (entered) => setRole('BANNED').then(() => revokeLinksIfChosen(channel.id, entered)),
         }),
     });

@@ -13,5 +13,5 @@ export const mustJoin = ({ channel }: Post): boolean => channel !== null && !isM
 /** The ids of the pinned posts of each channel that has been loaded. */
 export const pinnedIds = signal<Readonly<Record<string, readonly string[]>>>({});
 
-/** Counts the events after which the viewer may have joined or lost any channel. */
+/** Counts the events after which the members of any channel may have changed, including the viewer. */
 export const accessChanges = signal(0);

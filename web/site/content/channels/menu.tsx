@@ -15,6 +15,7 @@ import { useOptionItem } from './options.ts';
 import { canRead, type ChannelProps } from './state.ts';
 import { viewer } from '../../model/viewer.ts';
 import { reportChannel } from './report.tsx';
+import { RoleConsequences } from './role-consequences.tsx';
 
 /** The menu on a channel's page, with the dialogs that it opens. */
 export function ChannelMenu(props: ChannelProps) {
@@ -26,11 +27,17 @@ export function ChannelMenu(props: ChannelProps) {
   const isManaging = isActive && viewerRole === 'MANAGER';
   const options = [useOptionItem('notify', props), useOptionItem('hideFromHome', props)];
   const showOverview = () => navigate('/channels', { replace: true });
-  const confirmed = (icon: MenuItem['icon'], title: string, text: string, run: Confirmation['run']): MenuItem => ({
+  const confirmed = (
+    icon: MenuItem['icon'],
+    title: string,
+    text: string,
+    run: Confirmation['run'],
+    fields?: Confirmation['fields'],
+  ): MenuItem => ({
     icon,
     text: title,
     isDanger: true,
-    run: () => setDialog({ title, text, submit: title, run }),
+    run: () => setDialog({ title, text, submit: title, fields, run }),
   });
   const leave = () => change(leaveChannelMutation, { id }).then((result) => result.channel ?? showOverview());
   const items = (): MenuItem[] => {
@@ -45,7 +52,13 @@ export function ChannelMenu(props: ChannelProps) {
       isManaging && { icon: 'list', text: t('channelLog.title'), run: () => navigate(`/channels/${id}?log`) },
       isActive && isStaff && access === 'OPEN' && { icon: 'settings', text: t('defaultChannels.open'), run: () => setDialog('default') },
       isMember(channel) &&
-        confirmed('leave', t('channels.leave'), access === 'OPEN' ? t('channels.leaveOpenHint') : t('channels.leavePrivateHint'), leave),
+        confirmed(
+          'leave',
+          t('channels.leave'),
+          access === 'OPEN' ? t('channels.leaveOpenHint') : t('channels.leavePrivateHint'),
+          leave,
+          viewerRole === 'MANAGER' && <RoleConsequences channelId={id} handle={viewer.peek()!.handle} isOwner={viewerIsOwner} />,
+        ),
       viewer.peek() !== null && !viewerIsOwner && { icon: 'warning', text: t('channelCases.report'), run: () => reportChannel(id) },
       isStaff && { icon: 'warning', text: t('moderation.moderate'), run: () => navigate(channelCasePath(id)) },
       isManaging && viewerIsOwner

@@ -3,7 +3,7 @@ import { t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { Form, type FormValues } from '../../../ui/form.tsx';
 import { showToast } from '../../../ui/toast.tsx';
-import { mutate, mutateOnce } from '../../model/mutate.ts';
+import { mutate } from '../../model/mutate.ts';
 import { cachedPost } from '../../model/posts.ts';
 import { RevokeLinksField, revokeLinksIfChosen } from '../channel-links/revoke-field.tsx';
 import type { PostDialogProps } from '../posts/open-dialog.ts';
@@ -11,6 +11,8 @@ import { summaryOf } from '../posts/summary.ts';
 import { pinChannelPostMutation, removePostMutation } from './operations.generated.ts';
 import { showError, storeChannel } from './state.ts';
 import { restorePost } from '../removals/restore.ts';
+import { formLimits } from '../../../ui/form-limits.ts';
+import { accessChanges } from './membership.ts';
 
 export function setPinnedInChannel(id: string, pinned: boolean): Promise<void> {
   return mutate(pinChannelPostMutation, { id, pinned }).then(({ channel }) => {
@@ -18,9 +20,6 @@ export function setPinnedInChannel(id: string, pinned: boolean): Promise<void> {
     showToast(pinned ? t('channels.pinned') : t('posts.unpinnedToast'));
   }, showError);
 }
-
-/** The server counts graphemes, so it accepts every text of this many UTF-16 code units. */
-const reasonLengthMax = 1_000;
 
 export function RemovePostDialog({ id, onClose }: PostDialogProps) {
   // Another manager may remove the post while the dialog is open.
@@ -30,7 +29,8 @@ export function RemovePostDialog({ id, onClose }: PostDialogProps) {
   const { author, channel } = post;
   const remove = async (entered: FormValues) => {
     const { reason = '', ban } = entered;
-    await mutateOnce(removePostMutation, { input: { id, reason, ban: Boolean(ban) } });
+    await mutate(removePostMutation, { id, reason, ban: Boolean(ban) });
+    if (ban) accessChanges.value += 1;
     await revokeLinksIfChosen(channel.id, entered);
     onClose();
     cachedPost(id).value = null;
@@ -48,7 +48,7 @@ export function RemovePostDialog({ id, onClose }: PostDialogProps) {
         <p>{t('channels.removePostHint')}</p>
         <label class="field">
           <span>{t('channelNotices.reason')}</span>
-          <textarea class="input" name="reason" dir="auto" rows={2} maxLength={reasonLengthMax} />
+          <textarea class="input" name="reason" data-length-max={formLimits.moderationWordsGraphemesMax} dir="auto" rows={2} />
           <small>{t('channelNotices.reasonHint')}</small>
         </label>
         <label class="check">

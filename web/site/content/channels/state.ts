@@ -11,6 +11,7 @@ import { joinedChannels, reloadJoined } from './activity/joined.ts';
 import { accessChanges, isMember, pinnedIds } from './membership.ts';
 import { channelQuery, type Channel, type ChannelResult } from './operations.generated.ts';
 import { refreshPendingChannels } from './pending.tsx';
+import { keepFresh } from './keep-fresh.ts';
 
 export interface ChannelActions {
   readonly reload: () => Promise<void>;
@@ -71,14 +72,8 @@ export function useChannel(
     return result;
   };
   useEffect(() => {
-    const reloadIfVisible = () => void (document.hidden || reload());
     void reload();
-    const timer = setInterval(reloadIfVisible, pollMs);
-    document.addEventListener('visibilitychange', reloadIfVisible);
-    return () => {
-      clearInterval(timer);
-      document.removeEventListener('visibilitychange', reloadIfVisible);
-    };
+    return keepFresh(reload, pollMs);
   }, [route.value.key, accessChanges.value]);
   // No subscription reports a new name or image.
   useEffect(() => {

@@ -71,12 +71,12 @@ export type PostStatesSubscription = {
       readonly likeCount: number;
       readonly viewerLikes: boolean;
       readonly viewerReposted: boolean;
-      readonly threadActivity: { readonly replyCount: number } | null;
+      readonly threadActivity: { readonly replyCount: number; readonly isLocked: boolean } | null;
     } | null;
   }>;
 };
 export const postStatesSubscription = (
-  "subscription($ids:[ID!]!){states:postStates(ids:$ids){id post{...PostContent replyCount repostCount likeCount viewerLikes viewerReposted threadActivity(onlyInChannels:true){replyCount}}}}" + postContentFragment + mediaFragment
+  "subscription($ids:[ID!]!){states:postStates(ids:$ids){id post{...PostContent replyCount repostCount likeCount viewerLikes viewerReposted threadActivity(onlyInChannels:true){replyCount isLocked}}}}" + postContentFragment + mediaFragment
 ) as Operation<PostStatesSubscription, { readonly ids: ReadonlyArray<string> }>;
 
 export type EditPostMutation = {

@@ -2,13 +2,14 @@ import { locale, t } from '../../../base/texts.ts';
 import { Icon, type IconName } from '../../../ui/icon.tsx';
 import { Menu, type MenuItem } from '../../../ui/menu.tsx';
 import { react, type Reaction } from '../reactions/react.ts';
-import type { StoredPost } from '../../model/posts.ts';
+import { postPath, type StoredPost } from '../../model/posts.ts';
 import { viewer } from '../../model/viewer.ts';
 import { navigate } from '../../navigation/router.ts';
 import { openComposer, composeQuote } from './composer/open.ts';
 import { leaveThreadItems, postMenuItems } from './menu-items.ts';
 import type { Post } from '../../model/fragments.generated.ts';
 import { quoteRestrictionOf } from '../quotes/restriction.ts';
+import { managesChannelOf } from '../channels/membership.ts';
 
 const count = new Intl.NumberFormat(locale, { notation: 'compact' });
 
@@ -18,6 +19,8 @@ export type MoreItems = (() => readonly MenuItem[]) | undefined;
 export function PostActions({ post, more }: { readonly post: StoredPost; readonly more?: MoreItems }) {
   const act = (reaction: Reaction) => () => (viewer.peek() ? react(reaction, post.id) : navigate('/join'));
   const forbidden = post.viewerForbiddenInteractions;
+  // The thread's page explains the lock, and knows if it has just been lifted.
+  const reply = () => (post.threadActivity?.isLocked && !managesChannelOf(post) ? navigate(postPath(post)) : openComposer(post.id));
   const isRepostable = post.visibility !== 'FOLLOWERS' && !post.channel;
   return (
     <div class="post-actions">
@@ -25,7 +28,7 @@ export function PostActions({ post, more }: { readonly post: StoredPost; readonl
         icon="reply"
         label={t('posts.reply')}
         count={(!post.isReply && post.threadActivity?.replyCount) || post.replyCount}
-        onClick={forbidden.includes('REPLY') ? undefined : () => openComposer(post.id)}
+        onClick={forbidden.includes('REPLY') ? undefined : reply}
       />
       {viewer.value && isRepostable ? (
         <RepostMenu post={post} />

@@ -109,6 +109,12 @@ export function PostRow({
         </header>
         {post.channel && <ChannelLabel channel={post.channel} isPrivate={post.channel.access !== 'OPEN'} />}
         {post.visibility === 'FOLLOWERS' && <FollowersOnlyLabel />}
+        {post.threadActivity?.isLocked && !post.isReply && !isInThread && (
+          <p class="post-context">
+            <Icon name="lock" />
+            {t('moderationLog.threadLocked')}
+          </p>
+        )}
         {allRepliesAt && (
           <p class="post-context">
             <Icon name="up" />

@@ -49,8 +49,8 @@ export const removedPostFragment = "fragment RemovedPost on RemovedPost{id remov
 
 export type RemovedPostQuery = { readonly removedPost: RemovedPost | null };
 export const removedPostQuery = (
-  "query($url:String!){removedPost(url:$url){...RemovedPost}}" + removedPostFragment
-) as Operation<RemovedPostQuery, { readonly url: string }>;
+  "query($id:ID$url:String){removedPost(id:$id url:$url){...RemovedPost}}" + removedPostFragment
+) as Operation<RemovedPostQuery, { readonly id?: string | null; readonly url?: string | null }>;
 
 export type RemovedPostsQuery = {
   readonly page: {

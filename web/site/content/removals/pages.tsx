@@ -41,3 +41,11 @@ export function RemovedPostAt({ path, onChange, children }: RemovedPostAtProps) 
     </Query>
   );
 }
+
+export function RemovedPostById({ id }: { readonly id: string }) {
+  return (
+    <Query query={removedPostQuery} variables={{ id }}>
+      {({ removedPost }) => removedPost && <RemovedPostCard post={removedPost} />}
+    </Query>
+  );
+}

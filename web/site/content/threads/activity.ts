@@ -1,7 +1,7 @@
 import { signal, type ReadonlySignal, type Signal } from '@preact/signals';
 import { execute } from '../../../base/api.ts';
 import { mutate } from '../../model/mutate.ts';
-import { postPath, updatePost } from '../../model/posts.ts';
+import { postPath, updateThreadActivity } from '../../model/posts.ts';
 import {
   followThreadMutation,
   threadStateQuery,
@@ -72,5 +72,5 @@ export function threadPath(activity: ThreadActivity): string | undefined {
 
 /** Updates the count below the first post of a thread in a channel. */
 export function storeReplyCount({ threadId, replyCount }: Pick<ThreadActivity, 'threadId' | 'replyCount'>): void {
-  updatePost(threadId, { threadActivity: { replyCount } });
+  updateThreadActivity(threadId, { replyCount });
 }

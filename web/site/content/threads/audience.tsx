@@ -1,9 +1,8 @@
-import { useEffect } from 'preact/hooks';
 import { t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { draftOf, saveDraft } from '../../model/drafts.ts';
 import { isForFollowers } from '../posts/composer/visibility.ts';
-import { loadParticipation, participationOf } from './participation.ts';
+import { participationOf } from './participation.ts';
 import type { WhoMayAnswer } from './participation.generated.ts';
 import './audience.css';
 import { isMembersOnly } from '../../../base/site.ts';
@@ -68,7 +67,6 @@ export function ReplyControlPicker({ rule, isInChannel, onChange }: PickerProps)
 
 /** Lists the other participants that a reply to the post `to` will notify, and lets the author remove them. In a channel, they choose for themselves. */
 export function Addressees({ to, draftKey }: { readonly to: string; readonly draftKey: string }) {
-  useEffect(() => void loadParticipation(to), [to]);
   const others = participationOf(to)?.othersInTalk ?? [];
   const { without = [] } = draftOf(draftKey);
   if (others.length === 0) return null;

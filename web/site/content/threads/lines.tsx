@@ -13,6 +13,9 @@ import { PostRow } from '../posts/post.tsx';
 import { NewMark } from './new-mark.tsx';
 import { changeThread } from './participation.ts';
 import { unhideReplyMutation, hideReplyMutation, hideRepliesOfMutation } from './operations.generated.ts';
+import { lazy } from '../../../ui/lazy.tsx';
+
+const RemovedPostById = lazy(async () => (await import('../removals/pages.tsx')).RemovedPostById);
 
 interface LineRowProps {
   readonly line: Line;
@@ -26,19 +29,20 @@ interface LineRowProps {
 /** A post in a thread, or a placeholder if it is deleted, hidden or unavailable. */
 export function LineRow({ line, joins, isParentClear, isNew }: LineRowProps) {
   const [isOpen, setOpen] = useState(false);
-  const { id, hidden, absent } = line;
+  const { id, hidden, absent, removedPost } = line;
   return (
     <div data-line={id}>
       {isNew && <NewMark />}
       {(absent || hidden) && (
         <Placeholder line={line}>
-          {!absent && (
+          {(!absent || removedPost) && (
             <button class="button small" type="button" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
               {isOpen ? t('common.close') : t('common.show')}
             </button>
           )}
         </Placeholder>
       )}
+      {removedPost && isOpen && <RemovedPostById id={id} />}
       {!absent && (!hidden || isOpen) && (
         <PostRow id={id} joins={joins ? 'joins-below' : ''} isInThread={isParentClear} more={() => lineMenuItems(line)} />
       )}
@@ -47,12 +51,12 @@ export function LineRow({ line, joins, isParentClear, isNew }: LineRowProps) {
 }
 
 export function Placeholder({ line, children }: { readonly line: Line; readonly children?: ComponentChildren }) {
-  const { id, deleted, hidden, viewerMayUnhide } = line;
+  const { id, deleted, hidden, removedPost, viewerMayUnhide } = line;
   const label = hidden ? t('threads.hiddenReply') : t('threads.unavailablePost');
   return (
     <p class="thread-gap">
       <Icon name={deleted ? 'trash' : 'mute'} />
-      <span>{deleted ? t('threads.deletedPost') : label}</span>
+      <span>{removedPost ? t('removals.done') : deleted ? t('threads.deletedPost') : label}</span>
       {viewerMayUnhide && (
         <button class="button small" type="button" onClick={() => void changeThread(unhideReplyMutation, { id })}>
           {t('threads.unhide')}

@@ -23,9 +23,10 @@ export type ThreadLine = {
   readonly hidden: boolean;
   readonly viewerMayHide: boolean;
   readonly viewerMayUnhide: boolean;
+  readonly removedPost: { readonly id: string } | null;
   readonly post: Post | null;
 };
-export const threadLineFragment = "fragment ThreadLine on ThreadLine{id parentId deleted hidden viewerMayHide viewerMayUnhide post{...Post}}";
+export const threadLineFragment = "fragment ThreadLine on ThreadLine{id parentId deleted hidden viewerMayHide viewerMayUnhide removedPost{id}post{...Post}}";
 
 export type ThreadQuery = {
   readonly postByUrl: Post & ThreadState & {

@@ -34,10 +34,11 @@ export type ThreadOutlineQuery = {
       readonly hidden: boolean;
       readonly viewerMayHide: boolean;
       readonly viewerMayUnhide: boolean;
+      readonly removedPost: { readonly id: string } | null;
       readonly post: { readonly id: string } | null;
     }>;
   } | null;
 };
 export const threadOutlineQuery = (
-  "query($url:String!$first:Int!$after:ID){postByUrl(url:$url){linesBelow(first:$first after:$after){id parentId deleted hidden viewerMayHide viewerMayUnhide post{id}}}}"
+  "query($url:String!$first:Int!$after:ID){postByUrl(url:$url){linesBelow(first:$first after:$after){id parentId deleted hidden viewerMayHide viewerMayUnhide removedPost{id}post{id}}}}"
 ) as Operation<ThreadOutlineQuery, { readonly url: string; readonly first: number; readonly after?: string | null }>;

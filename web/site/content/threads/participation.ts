@@ -5,6 +5,7 @@ import { showToast } from '../../../ui/toast.tsx';
 import { mutate, type Mutation } from '../../model/mutate.ts';
 import { viewer } from '../../model/viewer.ts';
 import { participationQuery, leaveThreadMutation, type ThreadInput, type ParticipationQuery } from './participation.generated.ts';
+import { updateThreadActivity } from '../../model/posts.ts';
 
 /** A thread's reply controls and participants, and the viewer's role in it. */
 export type Participation = NonNullable<ParticipationQuery['post']>;
@@ -18,7 +19,9 @@ export const participationOf = (id: string): Participation | undefined => partic
 export async function loadParticipation(id: string): Promise<void> {
   const key = keyOf(id);
   const response = await execute(participationQuery, { id }).catch(() => undefined);
-  if (response?.post) participations.value = { ...participations.peek(), [key]: response.post };
+  if (!response?.post) return;
+  participations.value = { ...participations.peek(), [key]: response.post };
+  updateThreadActivity(id, { isLocked: response.post.threadLocked });
 }
 
 let inFlight = Promise.resolve();

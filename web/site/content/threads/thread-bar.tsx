@@ -59,7 +59,7 @@ function WhoCanReply({ post }: { readonly post: Post }) {
     return (
       <b class="thread-locked">
         <Icon name="lock" />
-        {t('error.threadLocked')}
+        {viewerMayAnswer ? t('threads.lockedForOthers') : t('error.threadLocked')}
       </b>
     );
   if (mustJoin(post)) return <JoinToReply post={post} />;

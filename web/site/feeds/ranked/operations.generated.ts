@@ -19,13 +19,15 @@ export type RankedFeedQuery = {
       readonly cursor: string;
       readonly reason: FeedReason;
       readonly reasonUser: User | null;
-      readonly node: Post & { readonly threadActivity: { readonly replyCount: number } | null };
+      readonly node: Post & {
+        readonly threadActivity: { readonly replyCount: number; readonly isLocked: boolean } | null;
+      };
     }>;
     readonly pageInfo: PageInfo;
   };
 };
 export const rankedFeedQuery = (
-  "query($name:String!$source:FeedSource$period:FeedPeriod$channels:Boolean$first:Int$after:String){page:feed(name:$name source:$source period:$period includeChannels:$channels first:$first after:$after){edges{cursor reason reasonUser{...User}node{...Post threadActivity(onlyInChannels:true){replyCount}}}pageInfo{...PageInfo}}}" + userFragment + postFragment + pageInfoFragment + postContentFragment + mediaFragment
+  "query($name:String!$source:FeedSource$period:FeedPeriod$channels:Boolean$first:Int$after:String){page:feed(name:$name source:$source period:$period includeChannels:$channels first:$first after:$after){edges{cursor reason reasonUser{...User}node{...Post threadActivity(onlyInChannels:true){replyCount isLocked}}}pageInfo{...PageInfo}}}" + userFragment + postFragment + pageInfoFragment + postContentFragment + mediaFragment
 ) as Operation<RankedFeedQuery, {
   readonly name: string;
   readonly source?: FeedSource | null;

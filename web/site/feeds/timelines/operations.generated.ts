@@ -28,13 +28,15 @@ export type HomeQuery = {
     readonly grouped: ReadonlyArray<{
       readonly startsGroup: boolean;
       readonly foldedIds: ReadonlyArray<string>;
-      readonly node: Post & { readonly threadActivity: { readonly replyCount: number } | null };
+      readonly node: Post & {
+        readonly threadActivity: { readonly replyCount: number; readonly isLocked: boolean } | null;
+      };
     }>;
     readonly pageInfo: PageInfo;
   };
 };
 export const homeQuery = (
-  "query($first:Int$after:String$atLeast:Position){page:homeTimeline(first:$first after:$after atLeast:$atLeast){...GroupedEdges grouped{startsGroup foldedIds node{...Post threadActivity(onlyInChannels:true){replyCount}}}pageInfo{...PageInfo}}}" + groupedEdgesFragment + postFragment + pageInfoFragment + postContentFragment + userFragment + mediaFragment
+  "query($first:Int$after:String$atLeast:Position){page:homeTimeline(first:$first after:$after atLeast:$atLeast){...GroupedEdges grouped{startsGroup foldedIds node{...Post threadActivity(onlyInChannels:true){replyCount isLocked}}}pageInfo{...PageInfo}}}" + groupedEdgesFragment + postFragment + pageInfoFragment + postContentFragment + userFragment + mediaFragment
 ) as Operation<HomeQuery, {
   readonly first?: number | null;
   readonly after?: string | null;

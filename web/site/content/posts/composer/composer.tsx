@@ -1,4 +1,4 @@
-import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { t } from '../../../../base/texts.ts';
 import { Icon } from '../../../../ui/icon.tsx';
 import { Counter } from './counter.tsx';
@@ -19,7 +19,7 @@ import { UserAvatar } from '../../../components/user-avatar.tsx';
 import { withoutEmptyOptions, isValidPoll, DraftPoll, PollToggle } from '../../polls/draft.tsx';
 import { DraftQuote } from '../../quotes/draft.tsx';
 import { Addressees, describeReplyControl } from '../../threads/audience.tsx';
-import { participationOf } from '../../threads/participation.ts';
+import { loadParticipation, participationOf } from '../../threads/participation.ts';
 import { guessLanguage } from './language.ts';
 import { findScheduleProblem, ScheduleToggle } from '../../scheduled-posts/toggle.tsx';
 import { DraftSchedule } from '../../scheduled-posts/draft.tsx';
@@ -60,6 +60,7 @@ export function Composer({
   const parent = inReplyTo === undefined ? null : cachedPost(inReplyTo).value;
   const isOutsider = parent !== null && mustJoin(parent);
   const participation = inReplyTo === undefined ? undefined : participationOf(inReplyTo);
+  useEffect(() => void (inReplyTo && loadParticipation(inReplyTo)), [inReplyTo]);
   const isReplyForbidden = !isOutsider && participation?.viewerMayAnswer === false;
   const hasContent = text.trim() !== '' || pictures.length > 0;
   const [attachError, setAttachError] = useState<string>();
