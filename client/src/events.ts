@@ -321,7 +321,7 @@ interface EventData {
     /** The author of the post. */
     readonly authorId: string;
   };
-  /** A thread was locked, so nobody can reply in it. This repeats if a higher authority takes the lock over. `userId` and `externalId` are those of its channel, or of the author of one of its posts. */
+  /** A thread was locked against replies. This repeats if a higher authority takes the lock over. `userId` and `externalId` are those of its channel, or of the author of one of its posts. */
   'thread.locked': {
     /** The id of the first post, which may have been deleted. */
     readonly threadId: string;

@@ -165,6 +165,7 @@ describe.skipIf((await findBrowser()) === undefined).each(['en', 'ar'] as const)
       await button(manager, t('channelLinks.title')).click();
       await inspectDialog(manager, 'links', '.invited-members:has-text("@nina")');
       await button(manager, t('invitations.revoke')).click();
+      await manager.locator('dialog dialog [type=submit]').click();
       await manager.locator('.channel-links code').waitFor({ state: 'detached' });
 
       const late = await open(null, pathname + hash);

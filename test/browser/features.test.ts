@@ -27,6 +27,9 @@ import { replyOrder } from './features/reply-order.ts';
 import { removals } from './features/removals.ts';
 import { unsavedChanges } from './features/unsaved-changes.ts';
 import type { Stage } from './features/stage.ts';
+import { applySetupDefaults, makePublic } from '../support/setup-defaults.ts';
+import { channelManagers } from './features/channel-managers.ts';
+import { forms } from './features/forms.ts';
 
 const suites = {
   // Runs first, because it counts the reports.
@@ -44,6 +47,8 @@ const suites = {
   'posts that change on an open page': postStates,
   'a reported channel on phones': channelCases,
   'undoing removals on phones': removals,
+  'what a channel tells its managers and members': channelManagers,
+  'retries and errors in forms': forms,
   'mutes and notification filters': mutes,
   'filters on the site': filters,
   'private accounts': privateAccounts,
@@ -55,6 +60,9 @@ const suites = {
   'the order of replies, on a phone': replyOrder,
   'a thread with three users, on phones and a desktop': threads,
 };
+
+/** These choose the public audience. The others run as on a new site: members only, and by invitation. */
+const publicSuites = new Set([channels, threads]);
 
 describe.skipIf((await findBrowser()) === undefined)('website features on one shared system (skipped without Chromium)', () => {
   let stage: Stage;
@@ -71,6 +79,7 @@ describe.skipIf((await findBrowser()) === undefined)('website features on one sh
   });
 
   describe.each(Object.entries(suites))('%s', (_, suite) => {
+    beforeAll(async () => void (await (publicSuites.has(suite) ? makePublic : applySetupDefaults)(stage.system)));
     afterAll(() => stage.windows.vacate());
     suite(() => stage);
   });

@@ -14,6 +14,7 @@ import { startPathProxy } from '../support/path-proxy.ts';
 import { endOrphans, runStarling, startStarling, type StarlingProcess } from '../support/starling-process.ts';
 import { createTempDir, type TempDir } from '../support/temp-dir.ts';
 import { axeViolations, openFromMore, openWindows, type Window, type Windows } from '../support/windows.ts';
+import { applySetupDefaultsAt } from '../support/setup-defaults.ts';
 
 const chromium = await findBrowser();
 const password = 'correct horse';
@@ -42,6 +43,7 @@ describe.skipIf(chromium === undefined)('login methods, configured as in docs/ru
   let [site, app, data, manual] = ['', '', '', ''];
   const opened: Window[] = [];
   const step = (pattern: RegExp) => pattern.exec(manual)![1]!;
+  let invitation: string;
   const product = createServer((_, response) =>
     response.writeHead(200, { 'content-type': 'text/html' }).end(`<script type="module">${step(/```js(.*?)```/s)}</script>`),
   );
@@ -65,6 +67,7 @@ describe.skipIf(chromium === undefined)('login methods, configured as in docs/ru
     const settings = { args: step(/starling start (.*)/).split(' '), env: { STARLING_OIDC: step(/STARLING_OIDC='(.*)'/) } };
     [windows, starling] = await Promise.all([openWindows(), startStarling({ dataDirectory: data, ...settings })]);
     proxy.forwardTo(starling.url);
+    invitation = await applySetupDefaultsAt(starling.url, data);
     provider.open(...step(/redirect URIs are (.*)/).match(/http[^`]+/g)!);
   });
   afterEach(async () => {
@@ -97,7 +100,7 @@ describe.skipIf(chromium === undefined)('login methods, configured as in docs/ru
   }
 
   test('recovers an account by code, links and unlinks an identity provider, and logs in by link', async () => {
-    const first = await open(`${site}/join`, phone);
+    const first = await open(`${site}/join#${invitation}`, phone);
     await first.getByLabel('Username').fill('forgetful');
     await submit(first, 'Password', password);
     const code = await first.locator('.secret code').innerText();

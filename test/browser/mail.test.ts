@@ -15,6 +15,7 @@ import { createTempDir, type TempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
 import { axeViolations, openWindows, type Window, type Windows } from '../support/windows.ts';
 import { establishAddressesSql } from '../support/email-addresses.ts';
+import { applySetupDefaultsAt } from '../support/setup-defaults.ts';
 
 const chromium = await findBrowser();
 let directory: TempDir;
@@ -41,6 +42,7 @@ beforeAll(async () => {
   });
   env = { STARLING_MAIL: `smtp://sky:hush%2Fhush@localhost:${smtp.port}?from=hello@starling.example&tls=true`, NODE_EXTRA_CA_CERTS: ca };
   await start('data');
+  await applySetupDefaultsAt(starling.url, inside('data'));
 });
 afterAll(async () => {
   await starling?.stop();

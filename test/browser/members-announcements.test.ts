@@ -3,6 +3,7 @@ import { findBrowser } from '../support/browser.ts';
 import { gql } from '../support/graphql-client.ts';
 import { useModeratedSite } from '../support/moderated-site.ts';
 import { axeViolations, openWindows, type Window, type Windows } from '../support/windows.ts';
+import { applySetupDefaults } from '../support/setup-defaults.ts';
 
 const button = (window: Window, name: string) => window.getByRole('button', { name, exact: true });
 
@@ -22,6 +23,7 @@ describe.skipIf((await findBrowser()) === undefined)('a new community on phones 
 
   beforeAll(async () => {
     [url] = site.system.urls;
+    await applySetupDefaults(site.system);
     const { code } = (await site.root.ask('mutation { it: createInvitation(input: {}) { invitation { code } } }')).it.invitation;
     const { it } = await gql(
       url,

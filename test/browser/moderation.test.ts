@@ -6,6 +6,7 @@ import { daysAgo, eraseLog } from '../support/redacted-copy.ts';
 import { userClient } from '../support/user-client.ts';
 import { axeViolations, openWindows, type Window, type Windows } from '../support/windows.ts';
 import { removalExpiry } from '../../src/network/content/removals/jobs.ts';
+import { applySetupDefaults } from '../support/setup-defaults.ts';
 
 const button = (window: Window, name: string) => window.getByRole('button', { name, exact: true });
 
@@ -22,6 +23,7 @@ async function inspect(window: Window, name: string, part = 'main'): Promise<voi
 describe.skipIf((await findBrowser()) === undefined)('moderation and self-protection on the site (skipped without Chromium)', () => {
   const { site, join, caseOf, decide } = useModeratedSite();
   let windows: Windows;
+  beforeAll(() => applySetupDefaults(site.system));
   beforeAll(async () => void (windows = await openWindows()));
   afterEach(() => windows.vacate());
   afterAll(() => windows?.close());

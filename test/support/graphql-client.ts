@@ -89,7 +89,10 @@ export async function register(
   password = 'correct horse battery',
 ): Promise<{ token: string; userId: string; position: string }> {
   const document = 'mutation($input: RegisterInput!) { register(input: $input) { token user { id } position userErrors { code } } }';
-  const { register: payload } = await gql(url, document, { input: { handle, password } });
+  const { register: payload } = await gql(url, document, { input: { handle, password, invitation: siteInvitations.get(url) } });
   if (payload.userErrors.length > 0) throw new Error(`${handle}: ${payload.userErrors[0].code}`);
   return { token: payload.token, userId: payload.user.id, position: payload.position };
 }
+
+/** The invitation with which `register` signs up on an invitation-only site, by the site's URL. */
+export const siteInvitations = new Map<string, string>();
