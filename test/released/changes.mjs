@@ -32,6 +32,8 @@ export function acceptDifference(set, step, path, expected, actual) {
   if (path === '.post.ancestors') return haveSameIds(expected, actual.slice(actual.findLastIndex(({ post }) => !post) + 1));
   if (path === '.post.thread') return haveSameIds(expected, withoutCutBranches(actual));
   if (set === 'v8' && step === 'the notification feed' && path === '.body.notifications') return lacksOnlyReadPosts(expected, actual);
+  // The log now lists links.
+  if (path === '.channel.log.edges') return JSON.stringify(expected) === JSON.stringify(actual.filter(({ node }) => node.action !== 'LINK_CREATED'));
   return false;
 }
 
