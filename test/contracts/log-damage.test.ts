@@ -13,7 +13,7 @@ import { eventTypes } from '../../src/network/events.ts';
 import { silentLogger as logger } from '../../src/platform/logger.ts';
 import { seededRandom, systemRandom } from '../../src/platform/random.ts';
 import { allCommits, appendPost, appendPosts, collect, postOf, streamOf } from '../support/editions.ts';
-import { damageAtRandom, flipBit, overwrite, zeroPageAt } from '../support/file-damage.ts';
+import { damageAtRandom, flipBit, overwrite, pageBytes, zeroPageAt } from '../support/file-damage.ts';
 import { seedsToRun } from '../support/seeds.ts';
 import { tempDir } from '../support/temp-dir.ts';
 
@@ -26,7 +26,7 @@ let namespace: string;
 beforeAll(async () => {
   for (let round = 0; round < 3; round += 1) {
     const log = await openLmdbLog({ eventTypes, directory: template, random: seededRandom(1), logger });
-    await appendPost(log, 0, 'larger than a page '.repeat(300));
+    await appendPost(log, 0, 'larger than a page '.repeat(pageBytes / 16));
     await appendPosts(log, streams, `round ${round}`);
     [original, namespace] = [await allCommits(log), log.namespace];
     await log.close();
@@ -105,7 +105,7 @@ describe.each(['closed', 'open'])('random damage to a log that is %s', (state) =
 
 describe('opening', () => {
   test.each<[string, (path: string) => void]>([
-    ['lacks its last pages', (path) => truncateSync(path, statSync(path).size - 20 * 1024)],
+    ['lacks its last pages', (path) => truncateSync(path, statSync(path).size - 5 * pageBytes)],
     ['has lost its newest meta page', (path) => zeroPageAt(path, newestMetaOf(path))],
     [
       'has a newest meta page that looks older',
@@ -142,10 +142,10 @@ describe('opening', () => {
 test('appends are refused rather than overwrite a page that damage has marked as free', async () => {
   const { directory, path } = await copyOfLog();
   const log = await open(directory);
-  const leaf = Math.floor(offsetOf(path, 'commits', commitKey(50)) / 4096);
+  const leaf = Math.floor(offsetOf(path, 'commits', commitKey(50)) / pageBytes);
   const list = inspect(path, (snapshot) => snapshot.page(snapshot.meta.free, snapshot.meta.free.root, 1));
   const lastEntry = list.valueAt(list.count - 1) + list.valueBytes(list.count - 1) - 8;
-  overwrite(path, list.number * 4096 + lastEntry, Buffer.of(leaf));
+  overwrite(path, list.number * pageBytes + lastEntry, Buffer.of(leaf));
   await appendPost(log, 0, 'kept in the journal');
   expect((await backUp(log)).findings.log).toContain('both in use and free');
   await expect(appendPost(log, 0, 'refused')).rejects.toThrow(remedy);
@@ -190,7 +190,8 @@ describe('a backup', () => {
   test('of a log with a zeroed leaf has all other commits, and the heads of the lost ones', async () => {
     const { directory, path } = await copyOfLog();
     const log = await open(directory);
-    const heads = await appendPosts(log, streams, 'not indexed yet');
+    // These must fill several leaves, whatever their size.
+    const heads = await appendPosts(log, streams, 'not indexed yet'.padEnd(pageBytes / 64));
     await backUp(log);
     truncateSync(join(directory, journalFileName));
     const { commit } = heads[60]!.position;
@@ -231,9 +232,9 @@ describe('salvage', () => {
     const { directory, path } = await copyOfLog();
     const at = offsetOf(path, 'commits', commitKey(50));
     const stale = readFileSync(path)
-      .subarray(at - (at % 4096))
-      .subarray(0, 4096);
-    encodeStored({ ...original[49]!, ...postOf('round X') }, eventTypes).copy(stale, at % 4096);
+      .subarray(at - (at % pageBytes))
+      .subarray(0, pageBytes);
+    encodeStored({ ...original[49]!, ...postOf('round X') }, eventTypes).copy(stale, at % pageBytes);
     overwrite(
       path,
       inspect(path, ({ meta }) => (meta.lastPage + 1) * meta.pageBytes),

@@ -1,8 +1,20 @@
-import { closeSync, openSync, readFileSync, truncateSync, writeSync } from 'node:fs';
-import { basename } from 'node:path';
+import { closeSync, mkdtempSync, openSync, readFileSync, rmSync, truncateSync, writeSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { basename, join } from 'node:path';
+import { openEnvironment } from '../../src/events/lmdb/environment.ts';
 import type { Random } from '../../src/platform/random.ts';
 
-const pageBytes = 4096;
+/** LMDB takes it from the operating system. It comes from a new file, because a damaged one may not tell. */
+export const pageBytes: number = await measurePage();
+
+async function measurePage(): Promise<number> {
+  const folder = mkdtempSync(join(tmpdir(), 'starling-page-'));
+  const environment = openEnvironment(join(folder, 'empty.mdb'));
+  const { pageSize } = environment.getStats() as { pageSize: number };
+  await environment.close();
+  rmSync(folder, { recursive: true });
+  return pageSize;
+}
 
 /** Writes in place, so that a process that has the file open sees the change. */
 export function overwrite(path: string, at: number, bytes: Uint8Array): void {

@@ -19,6 +19,7 @@ import type { Database, Queryable } from '../../../../src/projections/postgres/d
 import { scratchFolder } from '../../../../src/operations/log-repair/replace-file.ts';
 import { chooseBackup } from '../../../../src/operations/backup/find-backups.ts';
 import { runCommand } from '../../../support/command-line.ts';
+import { pageBytes } from '../../../support/file-damage.ts';
 import { eventually } from '../../../support/wait-for.ts';
 import { createTempDir, tempDir, type TempDir } from '../../../support/temp-dir.ts';
 import { userClient } from '../../../support/user-client.ts';
@@ -60,12 +61,12 @@ async function run(...words: string[]) {
 }
 
 /** Zeroes the text or its page everywhere, because LMDB keeps outdated copies of its pages. */
-async function zero(file: string, text: string, pageBytes?: number): Promise<void> {
+async function zero(file: string, text: string, blockBytes?: number): Promise<void> {
   const bytes = await readFile(file);
   expect(bytes.includes(text)).toBe(true);
   for (let at = bytes.indexOf(text); at >= 0; at = bytes.indexOf(text)) {
-    const start = at - (at % (pageBytes ?? 1));
-    bytes.fill(0, start, start + (pageBytes ?? text.length));
+    const start = at - (at % (blockBytes ?? 1));
+    bytes.fill(0, start, start + (blockBytes ?? text.length));
   }
   await writeFile(file, bytes);
 }
@@ -205,11 +206,11 @@ test('recovers to a point before a zeroed page, with the restrictions that are r
   const log = await openLmdbLog({ eventTypes, directory: join(data, 'log'), random: systemRandom, logger: silentLogger });
   const { stream } = site.history.events('UserRegistered')[0]!;
   const append = async (event: DomainEvent) => log.append(stream, await log.head(stream), { time: Date.now(), events: [event] });
-  for (let count = 0; count < 40; count += 1) await append({ type: 'ProfileChanged', bio: `Bio ${count}`.padEnd(500) });
+  for (let count = 0; count < pageBytes / 100; count += 1) await append({ type: 'ProfileChanged', bio: `Bio ${count}`.padEnd(500) });
   await append({ type: 'AccountLocked' });
   await log.close();
   await truncate(join(data, 'log/journal'));
-  await zero(file, 'Bio 20', 4096);
+  await zero(file, `Bio ${Math.floor(pageBytes / 200)}`, pageBytes);
   const [to, until] = [join(data, '../recovered'), formatPosition({ logId: site.history.id, commit: numberOf('PostCreated'), index: 0 })];
   const warned = { exitCode: 0, output: expect.stringMatching(/commits \d+ to \d+ cannot be read.*@ann/) };
   expect(await run('recover', data, '--until', until, '--dry-run')).toMatchObject(warned);
