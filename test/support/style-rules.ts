@@ -63,6 +63,7 @@ const allowedImporters: Readonly<Record<string, readonly string[]>> = {
   sharp: ['src/media/encode.ts'],
   blurhash: ['src/media/encode.ts', 'src/media/clips/encode-clip.ts'],
   aws4fetch: ['src/media/store'],
+  '@aws-sdk/credential-provider-node': ['src/media/store/s3-credentials.ts'],
   graphql: ['src/gateway', 'src/network/model/graphql', 'src/api/graphql', 'src/api/access', 'src/operations/load'],
   dataloader: ['src/gateway', 'src/network', 'src/api'],
   'lru-cache': ['src'],

@@ -9,8 +9,9 @@ export interface Bucket {
   readonly url: string;
   /** The prefix of every object key. It ends with a slash. */
   readonly prefix?: string;
-  readonly accessKeyId: string;
-  readonly secretAccessKey: string;
+  /** Both are missing if the credentials come from the AWS environment, such as an IAM role. */
+  readonly accessKeyId?: string;
+  readonly secretAccessKey?: string;
   /** Defaults to the region in an AWS host name, or else to `us-east-1`. */
   readonly region: string | undefined;
 }
@@ -19,15 +20,19 @@ export interface Bucket {
 export function parseStoreAddress(text: string): StoreAddress {
   if (!text.includes('://')) return { folder: resolve(text) };
   const url = parseUrl(text);
-  if (!url || !/^https?:$/.test(url.protocol) || !url.username || !url.password || !/^(\/[\w.-]+)*\/?$/.test(url.pathname))
-    throw new TypeError('expected a directory or an S3 URL: https://KEY:SECRET@HOST/BUCKET?region=REGION; write a / in the secret as %2F');
+  // This must be explicit, or a forgotten key would send the machine's own session token to any provider.
+  const usesAws = url?.searchParams.get('credentials') === 'aws';
+  const hasOneSource = usesAws ? !url.username && !url.password : url?.username && url.password;
+  if (!url || !/^https?:$/.test(url.protocol) || !hasOneSource || !/^(\/[\w.-]+)*\/?$/.test(url.pathname))
+    throw new TypeError(
+      'expected a directory or an S3 URL: https://KEY:SECRET@HOST/BUCKET?region=REGION; write a / in the secret as %2F. For an IAM role, leave out the key, and add &credentials=aws',
+    );
   const segments = url.pathname.split('/').filter((segment) => segment !== '');
   const prefix = segments.splice(bucketDepth(url, segments));
   return {
     url: [url.origin, ...segments].join('/'),
     ...(prefix.length > 0 && { prefix: `${prefix.join('/')}/` }),
-    accessKeyId: decodeURIComponent(url.username),
-    secretAccessKey: decodeURIComponent(url.password),
+    ...(!usesAws && { accessKeyId: decodeURIComponent(url.username), secretAccessKey: decodeURIComponent(url.password) }),
     region: url.searchParams.get('region') ?? undefined,
   };
 }

@@ -5,6 +5,7 @@ import type { Clock } from '../../platform/clock.ts';
 import { limits } from '../../config/limits.ts';
 import type { Bucket } from '../../config/addresses/media-store.ts';
 import { MediaStoreUnavailable, type LongOperation } from './media-store.ts';
+import { credentialsOf } from './s3-credentials.ts';
 import { elementText, parseXml, type XmlNode } from './s3-xml.ts';
 
 const backoffMsMin = 100;
@@ -50,8 +51,9 @@ export class S3Failure extends MediaStoreUnavailable {
 }
 
 /** Signs requests, enforces an inactivity timeout, and retries. */
-export function createS3Client({ url, accessKeyId, secretAccessKey, region }: Bucket, clock: Clock, operation?: LongOperation): S3Client {
-  const signer = new AwsClient({ accessKeyId, secretAccessKey, region, service: 's3' });
+export function createS3Client(bucket: Bucket, clock: Clock, operation?: LongOperation): S3Client {
+  const { url, region } = bucket;
+  const signingKeys = new Map<string, ArrayBuffer>();
   let wasReached = false;
 
   /** Only time spent waiting for the server counts, so our own client may read as slowly as it likes. */
@@ -88,7 +90,7 @@ export function createS3Client({ url, accessKeyId, secretAccessKey, region }: Bu
 
   /** A server that was never reached is probably misconfigured, and the operator should not wait minutes to learn that. */
   const retryWindowMs = ({ reason }: S3Failure): number =>
-    operation && !operation.retriesItself && (wasReached || !/ECONNREFUSED|ENOTFOUND|CERT/.test(reason ?? ''))
+    operation && !operation.retriesItself && (wasReached || !/ECONNREFUSED|ENOTFOUND|CERT|NoCredentials/.test(reason ?? ''))
       ? limits.mediaStoreJobRetryMs
       : limits.mediaStoreRetryMs;
 
@@ -96,6 +98,7 @@ export function createS3Client({ url, accessKeyId, secretAccessKey, region }: Bu
     async send(path, request) {
       const connection = new AbortController();
       const { ok, status, headers, body } = await waitForServer(connection, async (onProgress) => {
+        const signer = new AwsClient({ ...(await credentialsOf(bucket)), region, service: 's3', cache: signingKeys });
         const signed = await signer.sign(`${url}${path}`, request);
         const { signal } = connection;
         return request?.file ? putFile(signed, request.file, signal, onProgress) : fetch(signed, { redirect: 'manual', signal });

@@ -14,7 +14,7 @@ import { parseStoreAddress } from '../../../../src/config/addresses/media-store.
 import { bufferedFileBytesMax, type MediaStore, type LongOperation } from '../../../../src/media/store/media-store.ts';
 import { readFiles } from '../../../../src/media/store/read-files.ts';
 import { createManualClock } from '../../../support/manual-clock.ts';
-import { createTempDir } from '../../../support/temp-dir.ts';
+import { createTempDir, tempDir } from '../../../support/temp-dir.ts';
 
 // A scripted double of S3, because a real server cannot be made to fail on cue. The contract tests use a real one.
 
@@ -43,7 +43,7 @@ const succeed: Reply = (response) => {
 };
 
 /** The server sends the scripted responses and then works normally. Pauses between retries take no real time. */
-async function startStore(script: Reply[], job?: LongOperation) {
+async function startStore(script: Reply[], job?: LongOperation, urlOf = (host: string) => `http://key:secret@${host}/pictures`) {
   const requests: string[] = [];
   const server = createServer((request, response) => {
     requests.push(request.method!);
@@ -53,7 +53,7 @@ async function startStore(script: Reply[], job?: LongOperation) {
   const close = () => server.close().closeAllConnections();
   onTestFinished(close);
   const clock = createManualClock();
-  const address = parseStoreAddress(`http://key:secret@127.0.0.1:${(server.address() as AddressInfo).port}/pictures`);
+  const address = parseStoreAddress(urlOf(`127.0.0.1:${(server.address() as AddressInfo).port}`));
   return { store: storeAt(address, { ...clock, sleep: (ms) => clock.advance(ms) }, job), requests, clock, close };
 }
 
@@ -147,6 +147,38 @@ test.each([
   [error(301, 'PermanentRedirect', { 'x-amz-bucket-region': 'eu-north-1' }), 'the bucket is in the region eu-north-1'],
 ])('a permanent failure is reported at once with its reason (%#)', async (reply, reason) => {
   await expect((await startStore([reply], {})).store.get(key)).rejects.toThrow(reason);
+});
+
+test("a role's temporary credentials are sent with their token, reused, and renewed once they have expired", async () => {
+  let issued = 0;
+  const role = createServer((_, response) => {
+    const [Token, Expiration] = [`token${(issued += 1)}`, new Date(Date.now() + 3_600_000).toISOString()];
+    response.end(JSON.stringify({ AccessKeyId: `key${issued}`, SecretAccessKey: 'secret', Token, Expiration }));
+  });
+  await once(role.listen(0, '127.0.0.1'), 'listening');
+  onTestFinished(() => void (role.close().closeAllConnections(), vi.unstubAllEnvs(), vi.useRealTimers()));
+  // The only source of credentials is this server, whatever the machine has.
+  for (const name of Object.keys(process.env)) if (name.startsWith('AWS_')) vi.stubEnv(name, undefined);
+  for (const name of ['AWS_CONFIG_FILE', 'AWS_SHARED_CREDENTIALS_FILE']) vi.stubEnv(name, join(await tempDir(), 'none'));
+  vi.stubEnv('AWS_EC2_METADATA_DISABLED', 'true');
+  vi.stubEnv('AWS_CONTAINER_CREDENTIALS_FULL_URI', `http://127.0.0.1:${(role.address() as AddressInfo).port}/role`);
+
+  const used: string[] = [];
+  const note: Reply = (response) => {
+    const { authorization, 'x-amz-security-token': token } = response.req.headers;
+    used.push(`${/Credential=(\w+).*x-amz-security-token/.exec(authorization!)?.[1]} ${String(token)}`);
+    succeed(response);
+  };
+  const { store } = await startStore([note, note, note], undefined, (host) => `http://${host}/pictures?credentials=aws`);
+  await store.get(key);
+  await store.get(key);
+  vi.setSystemTime(Date.now() + 3_601_000);
+  await store.get(key);
+  expect(used).toEqual(['key1 token1', 'key1 token1', 'key2 token2']);
+});
+
+test.each(['s3.example/pictures', 'k:s@s3.example/pictures?credentials=aws'])('%s does not say which credentials to use', (address) => {
+  expect(() => parseStoreAddress(`https://${address}`)).toThrow('credentials=aws');
 });
 
 test('a response that is not a listing is not mistaken for an empty bucket', async () => {
