@@ -100,6 +100,7 @@ test('data from every feature stays consistent through a backup, a restore and l
     const { log } = system.node;
     await log.append(name as StreamName, await log.head(name as StreamName), { time: Date.now(), events: [event] });
   }
+  await extendRemoval(system);
   await recordAttempt(system.node, 0, quiet, () => Promise.reject(new Error('no space'))).catch(() => undefined);
   await system.runOperation({ job: 'erase', arguments: {} }, quiet);
   const used = new Set<string>((await readAll(system.node.log)).flatMap(({ events }) => events.map(({ type }) => type)));
@@ -146,6 +147,15 @@ test('data from every feature stays consistent through a backup, a restore and l
     'the cleanup job deletes the expired invitation',
   );
 });
+
+/** No command causes this event, only `log repair --give-up`. */
+async function extendRemoval({ node: { log } }: WholeSystem): Promise<void> {
+  const [removal] = (await readAll(log)).flatMap(({ stream, events }) =>
+    events.flatMap((event) => (event.type === 'PostRemoved' ? { stream, postId: event.postId } : [])),
+  );
+  const { stream, postId } = removal!;
+  await log.append(stream, await log.head(stream), { time: Date.now(), events: [{ type: 'PostRemovalExtended', postId }] });
+}
 
 async function readOlderChannelPost(system: WholeSystem, token: string | undefined): Promise<void> {
   await system.caughtUp();
