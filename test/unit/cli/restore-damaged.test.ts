@@ -8,6 +8,7 @@ import { savedSessionsName } from '../../../src/operations/backup/saved-sessions
 import type { CommandContext } from '../../../src/cli/command.ts';
 import { run } from '../../../src/cli/commands/restore.ts';
 import { logFileName } from '../../../src/events/lmdb/log.ts';
+import { serveAsBucket } from '../../support/faulty-bucket.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 import { openTerminal } from '../../../src/cli/terminal/terminal.ts';
 import { systemClock } from '../../../src/platform/clock.ts';
@@ -50,6 +51,16 @@ it.each([
     await expect(run(given(join(folder, name), join(folder, data)), context)).rejects.toMatchObject({ code });
     expect((await readdir(folder, { recursive: true })).toSorted()).toEqual(['empty', 'letter.txt']);
   }
+});
+
+it('a restore from a bucket that does not answer says so after the first attempt', async () => {
+  const folder = await tempDir('restore');
+  const bucket = await serveAsBucket(folder);
+  const seen: string[] = [];
+  bucket.fault = () => (seen.push('request'), 'stall');
+  const watched = { ...context, clock: bucket.clock, terminal: { ...terminal, notice: (line: string) => void seen.push(line) } };
+  await expect(run(given(bucket.url, join(folder, 'data')), watched)).rejects.toMatchObject({ code: 'BACKUP_UNAVAILABLE' });
+  expect(seen.slice(0, 3)).toEqual(['request', expect.stringContaining('no response for 15 seconds'), 'request']);
 });
 
 it('a restore to a full disk reports the path, and can be rerun once there is space', async ({ skip }) => {
