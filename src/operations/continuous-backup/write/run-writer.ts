@@ -1,4 +1,3 @@
-import { setMaxListeners } from 'node:events';
 import { limits } from '../../../config/limits.ts';
 import type { BackupProgress } from '../../../network/instance/continuous-backup/table.ts';
 import { settlesWithin } from '../../../platform/clock.ts';
@@ -23,7 +22,6 @@ export function runWriter(source: ContinuousSource): RunningWriter {
   const { clock, logger } = source;
   // After `stopping`, no long work begins or continues. `closed` ends the remaining requests.
   const [stopping, closed] = [new AbortController(), new AbortController()];
-  setMaxListeners(0, stopping.signal, closed.signal);
   const failures = new Map<string, string>();
   let writer: Writer | undefined;
 
