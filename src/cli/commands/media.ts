@@ -28,15 +28,21 @@ const repair: CommandModule = {
     const location = args.text['from'];
     const from = location === undefined ? config.backupTo : parseBackupLocation(location, config);
     const options = { from, giveUp: args.switches.has('give-up') };
-    const { checked, repaired, givenUp, remaining } = await doOperation(repairMediaOperation, options, { config, beforeTemporaryNode });
+    const { checked, repaired, givenUp, remaining, unread } = await doOperation(repairMediaOperation, options, {
+      config,
+      beforeTemporaryNode,
+    });
     for (const key of repaired) terminal.print(`repaired: ${key}`);
     for (const key of givenUp) terminal.print(`given up: ${key}`);
     for (const { reason } of remaining) terminal.print(`DAMAGED: ${reason}`);
     terminal.print(`Checked ${counted(checked, 'file')}, and repaired ${repaired.length}.`);
     if (remaining.length === 0) return 0;
-    terminal.notice(
-      `No sound copy was found for ${counted(remaining.length, 'file')}. Name ${from ? 'another' : 'a'} backup with --from. If none has a copy, use --give-up.`,
-    );
+    for (const problem of unread) terminal.notice(`Warning: ${problem}`);
+    const advice =
+      unread.length > 0
+        ? 'A file is not given up while a backup that may have it cannot be read. Make that backup available, or name another with --from.'
+        : `Name ${from ? 'another' : 'a'} backup with --from. If none has a copy, use --give-up.`;
+    terminal.notice(`No sound copy was found for ${counted(remaining.length, 'file')}. ${advice}`);
     return 1;
   },
 };

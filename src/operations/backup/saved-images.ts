@@ -151,7 +151,7 @@ interface SavedFile {
   readonly sha256: string;
 }
 
-export async function* savedFiles(folder: string): AsyncIterable<SavedFile> {
+async function* savedFiles(folder: string): AsyncIterable<SavedFile> {
   const digests = await open(join(folder, digestsName));
   try {
     for await (const line of digests.readLines()) {

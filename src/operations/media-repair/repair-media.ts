@@ -17,12 +17,13 @@ import type { Node } from '../../node/node.ts';
 import type { Database } from '../../projections/postgres/database.ts';
 import { readBackupLocation } from '../../network/instance/continuous-backup/table.ts';
 import { exists } from '../../platform/disk/exists.ts';
-import { findBackups, type Backup } from '../backup/find-backups.ts';
+import { findBackups } from '../backup/find-backups.ts';
+import type { Series } from '../continuous-backup/format/series.ts';
 import type { StoreOptions } from '../continuous-backup/store/open-store.ts';
 import { OperationFailed } from '../runtime/operation-failed.ts';
 import { moveIntoStore } from '../backup/saved-images.ts';
 import type { OperationContext } from '../runtime/context.ts';
-import { fetchSoundCopies } from './sound-copies.ts';
+import { fetchSoundCopies, type SoundCopy } from './sound-copies.ts';
 
 export interface MediaRepair {
   readonly checked: number;
@@ -30,6 +31,8 @@ export interface MediaRepair {
   readonly givenUp: readonly MediaKey[];
   /** What is still damaged, without the files that were given up. */
   readonly remaining: readonly Damage[];
+  /** The parts of the backup that are out of reach, and may have a remaining file. Such a file is not given up. */
+  readonly unread: readonly string[];
 }
 
 interface Ports extends Pick<Node, 'clock'> {
@@ -52,28 +55,31 @@ export async function repairMedia(
 ): Promise<MediaRepair> {
   const { database, media, clock } = ports;
   const startedAt = clock.monotonicMs();
-  const options = { clock, signal: context.signal };
-  const backups = await (from ? findBackups(from, options) : findOwnBackups(database, options));
+  const backups = await listBackups(from, database, { clock, signal: context.signal, retriesItself: true });
   await database.transaction({ noTimeout: true }, recreateNeededUploads);
   const { checked, damaged } = await findDamagedFiles(ports, context);
   const repaired: MediaKey[] = [];
+  const unread = new Map<MediaKey, string>();
+  const onUnread = (key: MediaKey, problem: string) => void unread.set(key, problem);
   const remaining = () => [...damaged.values()].filter(({ isLost }) => !isLost);
   try {
-    if (damaged.size > 0 && backups.length > 0) {
+    for (const backup of backups) {
+      if (damaged.size === 0) break;
       const storage = await openStorage(media, clock, context);
       await storage.withFolder(async (folder) => {
-        for await (const copy of fetchSoundCopies(backups, damaged, folder, context)) {
+        for await (const copy of fetchSoundCopies(backup, { wanted: [...damaged.values()], folder, operation: context, onUnread })) {
           if (await putBack(copy, storage, database)) repaired.push(copy.key);
           damaged.delete(copy.key);
         }
       });
     }
-    const givenUp = giveUp ? remaining().map(({ key }) => key) : [];
+    const givenUp = giveUp ? remaining().flatMap(({ key }) => (unread.has(key) ? [] : key)) : [];
     for (const key of givenUp) {
       await setLost(database, key, true);
       damaged.delete(key);
     }
-    return { checked, repaired, givenUp, remaining: remaining().map(({ damage }) => damage) };
+    const problems = new Set(remaining().flatMap(({ key }) => unread.get(key) ?? []));
+    return { checked, repaired, givenUp, remaining: remaining().map(({ damage }) => damage), unread: [...problems] };
   } finally {
     await clearDamage(database, ['media'], clock.monotonicMs() - startedAt);
     await reportDamage(
@@ -83,13 +89,24 @@ export async function repairMedia(
   }
 }
 
-/** Only a directory can be used, because no credentials are recorded. It may have no backup yet. */
-async function findOwnBackups(database: Database, options: StoreOptions): Promise<Backup[]> {
+async function listBackups(from: StoreAddress | undefined, database: Database, options: StoreOptions): Promise<(string | Series)[]> {
+  const location = from ?? (await findOwnLocation(database));
+  if (location === undefined) return [];
+  // A series whose commits or full backups cannot be listed may still yield its media.
+  const unlisted: Series[] = [];
+  try {
+    return [...(await findBackups(location, { ...options, onUnavailable: (_, series) => unlisted.push(series) })), ...unlisted];
+  } catch (error) {
+    // The site's own location may have no backup yet.
+    if (error instanceof OperationFailed && error.code === 'NO_BACKUP' && (!from || unlisted.length > 0)) return unlisted;
+    throw error;
+  }
+}
+
+/** Only a directory can be used, because no credentials are recorded. */
+async function findOwnLocation(database: Database): Promise<StoreAddress | undefined> {
   const folder = await readBackupLocation(database);
-  if (folder === undefined || !(await exists(folder))) return [];
-  return findBackups({ folder }, options).catch((error: unknown) =>
-    error instanceof OperationFailed && error.code === 'NO_BACKUP' ? [] : Promise.reject(error),
-  );
+  return folder !== undefined && (await exists(folder)) ? { folder } : undefined;
 }
 
 async function findDamagedFiles({ database, media, clock }: Ports, { signal, report }: OperationContext) {
@@ -108,7 +125,7 @@ async function findDamagedFiles({ database, media, clock }: Ports, { signal, rep
 }
 
 /** Returns false if the image has been deleted since it was checked. */
-async function putBack(copy: { readonly key: MediaKey; readonly path: string }, storage: Storage, database: Database): Promise<boolean> {
+async function putBack(copy: SoundCopy, storage: Storage, database: Database): Promise<boolean> {
   const isExpected = async () => (await findExpectedFiles(database, [copy.key])).has(copy.key);
   if (!(await isExpected())) return false;
   await moveIntoStore(copy, storage);

@@ -356,6 +356,19 @@ describe('damage', () => {
     expect(await location.unpack()).toMatchObject({ missingImages: 0 });
   });
 
+  test('a damaged copy of an image does not hide a second one from a restore', async () => {
+    const { id } = await postImage();
+    const location = await newLocation();
+    await location.open();
+    const [sound] = await location.files(`${id}.original`);
+    for (const year of [2001, 2999]) {
+      const other = sound!.replace(/_\d{4}(?=[^_]*$)/, `_${year}`);
+      await writeFile(other, await readFile(sound!));
+      await flipBit(other);
+    }
+    expect(await location.unpack()).toMatchObject({ missingImages: 0 });
+  });
+
   test('damage to the last copied commit does not keep a server from continuing its series', async () => {
     const location = await newLocation();
     const data = await freshData('damaged');

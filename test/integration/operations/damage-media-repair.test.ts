@@ -1,23 +1,26 @@
-import { readFile, rm, writeFile } from 'node:fs/promises';
+import { cp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { readConfig } from '../../../src/config/config.ts';
 import { storedPath } from '../../../src/media/store/file-store.ts';
 import type { MediaKey } from '../../../src/media/store/media-store.ts';
 import { storeAt } from '../../../src/media/storage.ts';
+import { imageIdOf } from '../../../src/network/instance/media/expected-files.ts';
 import { rebuildUploadsJob } from '../../../src/network/instance/media/rebuild-uploads.ts';
 import { deleteUploadRow } from '../../../src/network/instance/media/uploads.ts';
 import type { CreatedBackup } from '../../../src/operations/backup/create-backup.ts';
 import { restoreBackup } from '../../../src/operations/backup/restore.ts';
 import type { ControlRequest } from '../../../src/operations/control/protocol.ts';
-import type { MediaRepair } from '../../../src/operations/media-repair/repair-media.ts';
+import { repairMedia, type MediaRepair } from '../../../src/operations/media-repair/repair-media.ts';
 import { verifySystem } from '../../../src/operations/verify/verify-system.ts';
 import { exists } from '../../../src/platform/disk/exists.ts';
 import { seededRandom } from '../../../src/platform/random.ts';
 import { statusOf } from '../../support/dependency-status.ts';
+import { serveAsBucket } from '../../support/faulty-bucket.ts';
+import { flipBit } from '../../support/file-damage.ts';
 import { download, postImages, upload } from '../../support/images.ts';
 import { seedsToRun } from '../../support/seeds.ts';
-import { createTempDir } from '../../support/temp-dir.ts';
+import { createTempDir, tempDir } from '../../support/temp-dir.ts';
 import { signUp, type UserClient } from '../../support/user-client.ts';
 import { eventually } from '../../support/wait-for.ts';
 import { startWholeSystem, type WholeSystem } from '../../support/whole-system.ts';
@@ -84,6 +87,57 @@ test.for(seedsToRun(4))('flipped bits, zeroed pages and truncation of media file
   expect(await repair(seed % 2 === 0 ? 'sound.tar.gz' : 'continuous')).toMatchObject({ repaired: keys, remaining: [] });
   expect(await readAll()).toEqual(before);
   expect(await known()).toEqual([]);
+});
+
+describe('a repair uses every sound file', () => {
+  const allKeys = () => images.flatMap(({ id }) => [`${id}.original`, `${id}.small`] as const).toSorted();
+  const loseAll = () => Promise.all(allKeys().map((key) => rm(pathOf(key), { force: true })));
+  afterEach(() => repair('sound.tar.gz'));
+
+  test('of a backup file that is damaged elsewhere', async () => {
+    const sound = await readFile(inFolder('sound.tar.gz'));
+    const entry = sound.indexOf('media/');
+    const key = sound.toString('latin1', entry + 'media/00/'.length, sound.indexOf(0, entry));
+    // The gzip header, the log, the header of a block, and an image's header and content.
+    for (const at of [0, entry >> 1, entry - 2, entry + 124, entry + 520]) {
+      await writeFile(inFolder('flipped.tar.gz'), sound);
+      flipBit(inFolder('flipped.tar.gz'), at);
+      await loseAll();
+      const { remaining } = await repair('flipped.tar.gz');
+      expect(
+        remaining.map(({ subject }) => subject),
+        `byte ${at}`,
+      ).toEqual(at > entry ? [key] : []);
+    }
+    await writeFile(inFolder('other.tar.gz'), 'no backup'.repeat(100));
+    await expect(repair('other.tar.gz', true)).rejects.toMatchObject({ code: 'BACKUP_DAMAGED' });
+  });
+
+  test.for(['refuse', 'stall'] as const)('of a bucket, and gives up none that is out of reach (%s)', async (fault) => {
+    const copy = await tempDir('continuous');
+    await cp(inFolder('continuous'), copy, { recursive: true, filter: (path) => !/\/(state|tmp)$/.test(path) });
+    const bucket = await serveAsBucket(copy);
+    const [unreadable, damaged, repeated, sound, ...unlisted] = allKeys() as [MediaKey, MediaKey, MediaKey, MediaKey, MediaKey, MediaKey];
+    const names = await readdir(copy, { recursive: true });
+    const copyOf = (key: MediaKey) =>
+      join(
+        copy,
+        names.find((name) => name.includes(key))!,
+      );
+    for (const year of ['2001', '2999']) await cp(copyOf(repeated), copyOf(repeated).replace(/_\d{4}(?=[^_]*$)/, `_${year}`));
+    for (const name of await readdir(copy, { recursive: true }))
+      if (name.includes(damaged) || (name.includes(repeated) && /_(2001|2999)[^_]*$/.test(name))) flipBit(join(copy, name), 0);
+    bucket.fault = ({ key }) => (['commits/', unreadable, imageIdOf(unlisted[0])].some((part) => key.includes(part)) ? fault : undefined);
+
+    await loseAll();
+    const ports = { clock: bucket.clock, database: system.services.database, media: system.node.media! };
+    expect(await repairMedia(ports, { from: bucket.address, giveUp: true }, quiet())).toMatchObject({
+      repaired: [repeated, sound],
+      givenUp: [damaged],
+      remaining: [unreadable, ...unlisted].map((subject) => ({ subject })),
+      unread: [expect.stringContaining(unreadable), expect.stringContaining('S3: ')],
+    });
+  });
 });
 
 test('a download reveals a damaged image, and no cache keeps it beyond the repair', async () => {

@@ -17,7 +17,7 @@ export interface ContinuousBackup extends SeriesSummary {
 
 export interface LocationOptions extends StoreOptions {
   /** If this is given, a series that cannot be listed does not hide the others. */
-  readonly onUnavailable?: (failure: OperationFailed) => void;
+  readonly onUnavailable?: (failure: OperationFailed, series: Series) => void;
 }
 
 const narrowed = new RegExp(`(?<=^|/)(${seriesPattern})(?:/full/(${timePattern}_${markPattern}))?/?$`);
@@ -46,7 +46,7 @@ export async function readLocation(address: StoreAddress, options: LocationOptio
     } catch (cause) {
       const failure = explain(series.address, cause);
       if (isWanted(series) && !options.onUnavailable) throw failure;
-      if (isWanted(series)) options.onUnavailable!(failure);
+      if (isWanted(series)) options.onUnavailable!(failure, series);
     }
   const found = all.flatMap((series) => {
     const fullBackups = series.fullBackups.filter(({ id }) => id === (fullId ?? id));
