@@ -60,7 +60,7 @@ const project = (name: string, include: string[], { testTimeout = hangTimeoutMs,
     include,
     alias,
     tags,
-    setupFiles: ['test/support/measure-file.ts', 'test/support/end-async-tracking.ts', 'test/support/sample-tests.ts'],
+    setupFiles: ['test/support/measure-file.ts', 'test/support/sample-tests.ts'],
     execArgv: shortLived,
     testTimeout,
     hookTimeout: testTimeout,
@@ -69,7 +69,7 @@ const project = (name: string, include: string[], { testTimeout = hangTimeoutMs,
     // Test files clean up after themselves, and reloading the modules for each would take a fifth of the total time.
     isolate: false,
     // Otherwise each project of each run would transform all of src/ again.
-    experimental: { fsModuleCache: true },
+    fsModuleCache: true,
     ...rest,
   },
 });

@@ -8,9 +8,6 @@ const require = createRequire(bundle);
 const fs = require('node:fs');
 const args = process.argv.slice(2);
 
-// Node 21 and later define this. Without it, `pg` loads all of `fetch` to detect its runtime.
-globalThis.navigator ??= { userAgent: 'Node.js/20' };
-
 // Use the ES modules for help, which needs few of them, and for source maps, which work only for code that Node loads itself.
 // A small machine uses them too, because the script keeps the whole program in memory, which costs a command 30 MB.
 const isHelp = !/^[a-z]+$/.test(args[0] ?? '') || args.some((word) => ['help', '--help', '-h'].includes(word));

@@ -1,6 +1,6 @@
 # A multi-stage build that leaves the build tools out of the final image. Run it from the repository root:
 # docker build --file docker/Dockerfile --tag starling:local .
-ARG NODE=26.10.0-bookworm-slim
+ARG NODE=26.15.1-bookworm-slim
 
 FROM node:${NODE} AS build
 WORKDIR /app

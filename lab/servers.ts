@@ -109,7 +109,7 @@ interface NatsServers {
 
 async function startNats(network: LabNetwork, hosts: readonly LabHost[], folder: string): Promise<NatsServers> {
   const found = findNatsServer(process.env);
-  if ('problem' in found) throw new Error(`${found.problem}: run "npx tsx scripts/nats-server.ts" to download one`);
+  if ('problem' in found) throw new Error(`${found.problem}: run "node scripts/nats-server.ts" to download one`);
   const addresses = await Promise.all(
     hosts.map(async ({ ip }) => ({ ip, port: await network.port(4222), route: await network.port(6222) })),
   );

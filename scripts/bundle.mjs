@@ -7,10 +7,10 @@ import { build } from 'esbuild';
 const common = {
   bundle: true,
   platform: 'node',
-  target: 'node20.19',
+  target: 'node26',
   logLevel: 'warning',
-  // Native modules, a large and rarely used client, and a development dependency.
-  external: ['@eventstore/db-client', '@node-rs/argon2', 'esbuild', 'lmdb', 'sharp'],
+  // Native modules, and a large and rarely used client.
+  external: ['@eventstore/db-client', '@node-rs/argon2', 'lmdb', 'sharp'],
 };
 
 /** Returns esbuild's description of the bundled files: for each path, what that file imports. */

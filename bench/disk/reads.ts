@@ -17,7 +17,7 @@ export function measureReadLatency(path: string): Percentiles {
   const file = openSync(path, constants.O_RDONLY | constants.O_DIRECT);
   try {
     // Direct reads need an aligned buffer, and Node maps resizable ones at a page boundary.
-    const page = new Uint8Array(Reflect.construct(ArrayBuffer, [pageBytes, { maxByteLength: pageBytes }]) as ArrayBuffer);
+    const page = new Uint8Array(new ArrayBuffer(pageBytes, { maxByteLength: pageBytes }));
     const [pages, random] = [Math.floor(fstatSync(file).size / pageBytes), seededRandom(1)];
     return percentilesOf(
       Array.from({ length: samples }, () => {

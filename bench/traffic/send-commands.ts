@@ -4,7 +4,6 @@ import type { Command } from '../../src/actors/decider.ts';
 import type { NonEmpty } from '../../src/events/event-log.ts';
 import type { CommandId, UserId } from '../../src/events/ids.ts';
 import type { Node } from '../../src/node/node.ts';
-import { groupBy } from '../../src/platform/group-by.ts';
 
 export type UserCommand = readonly [UserId, Command];
 
@@ -13,7 +12,7 @@ const batchSize = 32;
 
 /** Keeps the order only among the commands of one user. */
 export async function sendCommands(node: Node, commands: readonly UserCommand[]): Promise<void> {
-  const waiting = [...groupBy(commands, ([user]) => user)];
+  const waiting = [...Map.groupBy(commands, ([user]) => user)];
   const sendSome = async () => {
     for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
       const [user, own] = next;

@@ -1,7 +1,6 @@
 import { NumericIds } from '../../src/events/numeric-ids.ts';
 import { live } from '../../src/network/model/sql/live-schema.ts';
 import type { Node } from '../../src/node/node.ts';
-import { groupBy } from '../../src/platform/group-by.ts';
 import type { Network } from '../peers/peer.ts';
 
 /**
@@ -78,7 +77,9 @@ export interface HomeEntry {
 /** Returns up to `entriesMax` of each user's home timeline, newest first. */
 export function fanOut({ users, follows, posts, reposts }: SiteData, entriesMax: number): ReadonlyMap<string, readonly HomeEntry[]> {
   const all = [...follows, ...users.map(({ id }) => ({ follower: id, followee: id }))];
-  const readers = new Map([...groupBy(all, ({ followee }) => followee)].map(([id, of]) => [id, new Set(of.map((each) => each.follower))]));
+  const readers = new Map(
+    [...Map.groupBy(all, ({ followee }) => followee)].map(([id, of]) => [id, new Set(of.map((each) => each.follower))]),
+  );
   const isShown = ({ author, parentAuthor }: SitePost, viewer: string) =>
     readers.get(author)!.has(viewer) && (parentAuthor === null || author === viewer || readers.get(parentAuthor)!.has(viewer));
   const byNumber = new Map(posts.map((post) => [post.number, post]));

@@ -1,4 +1,4 @@
-// The entry point for Node.js. Version 20 has no global WebSocket, and that of later versions cannot terminate a dead connection.
+// The entry point for Node.js. Its global WebSocket cannot terminate a dead connection.
 import { WebSocket } from 'ws';
 import { createClientFactory } from './client.ts';
 import type { CreateClient } from './types.ts';

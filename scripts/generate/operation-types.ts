@@ -57,7 +57,7 @@ export class OperationTypes {
   variablesOf({ variableDefinitions = [] }: OperationDefinitionNode): string {
     return block(
       variableDefinitions.map(({ variable, type, defaultValue }) =>
-        this.#input({ name: variable.name.value, type: typeFromAST(this.#schema, type)!, defaultValue }),
+        this.#input({ name: variable.name.value, type: typeFromAST(this.#schema, type)!, default: defaultValue }),
       ),
     );
   }
@@ -100,7 +100,7 @@ export class OperationTypes {
     return name;
   }
 
-  #input({ name, type, defaultValue }: { name: string; type: GraphQLType; defaultValue: unknown }): string {
+  #input({ name, type, default: defaultValue }: { name: string; type: GraphQLType; default: unknown }): string {
     return `readonly ${name}${isNonNullType(type) && defaultValue === undefined ? '' : '?'}: ${this.#type(type)}`;
   }
 

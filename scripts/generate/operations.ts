@@ -15,8 +15,6 @@ import {
 } from 'graphql';
 import { OperationTypes } from './operation-types.ts';
 
-// GraphQL Code Generator needs Node 22, and Starling supports Node 20.
-
 /** The named operations and fragments of all files, by name. */
 export type Definitions = ReadonlyMap<string, ExecutableDefinitionNode>;
 

@@ -61,7 +61,7 @@ export function resolverTypes(schema: GraphQLSchema): string {
 }
 
 /** A value with a default is always present, although a client may still send null. */
-function property({ name, type, defaultValue }: { name: string; type: GraphQLType; defaultValue?: unknown }): string {
+function property({ name, type, default: defaultValue }: { name: string; type: GraphQLType; default?: unknown }): string {
   return `readonly ${name}${isNonNullType(type) || defaultValue !== undefined ? '' : '?'}: ${typeOf(type)}`;
 }
 

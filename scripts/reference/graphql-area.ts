@@ -85,7 +85,7 @@ function inputTypeOf(input: GraphQLArgument | GraphQLInputField): string {
 }
 
 function defaultOf({ astNode }: GraphQLArgument | GraphQLInputField): string {
-  return astNode?.defaultValue ? ` = ${print(astNode.defaultValue)}` : '';
+  return astNode?.defaultValue ? ` = ${print(astNode.defaultValue).replace('{  }', '{}')}` : '';
 }
 
 /** Built-in scalars have no section to link to. */

@@ -82,11 +82,11 @@ function isRequestError({ path, originalError }: GraphQLError): boolean {
   return path === undefined || (originalError instanceof GraphQLError && originalError.nodes !== undefined);
 }
 
-/** graphql-js quotes invalid variable values in its messages. A value may be a password, which would end up in client logs. */
+/** graphql-js quotes an invalid value, or the whole object that contains it. That may be a password, which would end up in client logs. */
 function redactValues(message: string): string {
-  const [, variable] = /^Variable "(\$\w+)" got invalid value /.exec(message) ?? [];
-  if (variable === undefined) return message;
-  const [, path, reason] = /(?: at "([\w.[\]]+)")?; ((?:Expected |Field |\w+ cannot represent ).*)$/s.exec(message) ?? [];
-  const why = reason === undefined ? '' : `; ${reason.replace(/(cannot represent [^:]*):.*$/s, '$1.')}`;
-  return `Variable "${variable}" got an invalid value${path === undefined ? '' : ` at "${path}"`}${why}`;
+  const withoutObject = message.replace(/(?:, found| Found): .*$/s, '').replace(/(?<![.?])$/, '.');
+  if (!message.startsWith('Variable "$')) return / [Ff]ound: /.test(message) ? withoutObject : message;
+  return withoutObject
+    .replace(/(cannot represent [^:]*):.*$/s, '$1.')
+    .replace(/: Value ".*" does not exist/s, ': The value does not exist');
 }

@@ -2,14 +2,11 @@
 const hostLengthMax = 300;
 const authority = /^[\0- ]*(?:(?:https?|wss?|ftp|file):|[/\\]{2})[/\\]*([^/\\?#]*)/i;
 
-/**
- * Returns undefined for an invalid URL, and for one whose host is too long to exist. `URL.canParse` is four times as fast as catching the exception, but it is not trusted for Latin-1
- * text: after a few thousand calls, Node 20 rejects every URL whose only non-ASCII characters are in that range, such as ü.
- */
+/** Returns undefined for an invalid URL, and for one whose host is too long to exist. */
 export function parseUrl(text: string, base?: URL): URL | undefined {
   if (text.length > hostLengthMax && hostOf(text).length > hostLengthMax) return undefined;
-  // Safari 16 lacks `canParse`.
-  if (typeof URL.canParse === 'function' && !URL.canParse(text, base?.href) && !/[\u0080-\u00ff]/.test(text)) return undefined;
+  // This is four times as fast as catching the exception, but Safari 16 lacks it.
+  if (typeof URL.canParse === 'function' && !URL.canParse(text, base?.href)) return undefined;
   try {
     return new URL(text, base);
   } catch {

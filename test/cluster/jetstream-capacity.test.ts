@@ -1,4 +1,4 @@
-import { connect, type NatsConnection, type StreamConfig } from 'nats';
+import { connect, DiscardPolicy, type NatsConnection, type StreamConfig } from 'nats';
 import { expect, it, onTestFinished } from 'vitest';
 import { systemClock } from '../../src/platform/clock.ts';
 import type { EventLog, ExpectedVersion, NewCommit } from '../../src/events/event-log.ts';
@@ -84,7 +84,7 @@ it('warns before a log reaches max_bytes, and then rejects appends but still ser
 it('rejects a log that drops old messages when it reaches max_bytes', async () => {
   const { nats, open } = await setUp('', true);
   await (await open()).close();
-  await edit(nats.url, { max_bytes: 2_000_000, discard: 'old' as StreamConfig['discard'] });
+  await edit(nats.url, { max_bytes: 2_000_000, discard: DiscardPolicy.Old });
   await expect(open()).rejects.toThrow('is configured to drop old messages');
 });
 

@@ -38,17 +38,7 @@ async function startTwoNodes() {
   const started: ReturnType<typeof startNode>[] = [];
 
   function startNode(nodeId: string, offsetMs: number) {
-    const args = [
-      '--import',
-      'tsx',
-      script,
-      join(directory.path, 'log'),
-      target.host,
-      target.user,
-      target.database,
-      nodeId,
-      String(offsetMs),
-    ];
+    const args = [script, join(directory.path, 'log'), target.host, target.user, target.database, nodeId, String(offsetMs)];
     const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] });
     endWithRunner(child);
     let output = '';

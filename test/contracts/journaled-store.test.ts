@@ -128,7 +128,7 @@ describe('a journaled store', () => {
       { weight: 1, arbitrary: fc.constantFrom('crash' as const, 'stop' as const) },
     );
     await fc.assert(
-      fc.asyncProperty(fc.array(step, { minLength: 5, maxLength: 30 }), async (steps) => {
+      fc.property(fc.array(step, { minLength: 5, maxLength: 30 }), async (steps) => {
         const path = join(await tempDir('journal'), 'journal');
         let table = createTable();
         let running = await start(table, path);
@@ -343,37 +343,32 @@ describe('a journal write interrupted by a power failure', () => {
     const path = join(await tempDir('journal'), 'journal');
     const group = fc.array(fc.integer({ min: 0, max: 9_000 }), { minLength: 1, maxLength: 4 });
     await fc.assert(
-      fc.asyncProperty(
-        fc.array(group, { minLength: 1, maxLength: 4 }),
-        group,
-        fc.infiniteStream(fc.boolean()),
-        async (before, last, pages) => {
-          const journal = await openJournal(path, { logId, clock: createManualClock() });
-          const append = (commits: readonly EncodedCommit[]) =>
-            journal.append({ first: commits[0]!.recorded.commit, stored: bytesOf(commits) });
-          const acknowledged: EncodedCommit[] = [];
-          for (const sizes of before) {
-            const commits = commitsOf(acknowledged.length + 1, sizes);
-            await append(commits);
-            acknowledged.push(...commits);
-          }
-          const then = await readFile(path);
-          const commits = commitsOf(acknowledged.length + 1, last);
+      fc.property(fc.array(group, { minLength: 1, maxLength: 4 }), group, fc.iterator(fc.boolean()), async (before, last, pages) => {
+        const journal = await openJournal(path, { logId, clock: createManualClock() });
+        const append = (commits: readonly EncodedCommit[]) =>
+          journal.append({ first: commits[0]!.recorded.commit, stored: bytesOf(commits) });
+        const acknowledged: EncodedCommit[] = [];
+        for (const sizes of before) {
+          const commits = commitsOf(acknowledged.length + 1, sizes);
           await append(commits);
-          const after = await readFile(path);
-          await journal.close();
-          let whole = true;
-          for (let at = 0; at < after.length; at += page) {
-            const [old, written] = [then.subarray(at, at + page), after.subarray(at, at + page)];
-            if (old.equals(written) || pages.next().value) continue;
-            old.copy(written);
-            whole = false;
-          }
-          await writeFile(path, after);
-          const found = await recovered(createTable(), path);
-          expect(digestsOf(found)).toEqual(digestsOf(bytesOf(whole ? [...acknowledged, ...commits] : acknowledged)));
-        },
-      ),
+          acknowledged.push(...commits);
+        }
+        const then = await readFile(path);
+        const commits = commitsOf(acknowledged.length + 1, last);
+        await append(commits);
+        const after = await readFile(path);
+        await journal.close();
+        let whole = true;
+        for (let at = 0; at < after.length; at += page) {
+          const [old, written] = [then.subarray(at, at + page), after.subarray(at, at + page)];
+          if (old.equals(written) || pages.next().value) continue;
+          old.copy(written);
+          whole = false;
+        }
+        await writeFile(path, after);
+        const found = await recovered(createTable(), path);
+        expect(digestsOf(found)).toEqual(digestsOf(bytesOf(whole ? [...acknowledged, ...commits] : acknowledged)));
+      }),
       { numRuns: 50 },
     );
   });

@@ -13,11 +13,8 @@ const manifest = read('package.json') as Manifest;
 const lock = read('package-lock.json') as Lock;
 const build = read('dist/packages.json') as Record<'bundled' | 'external' | 'contents', string[]>;
 
-/** `starling load` asks you to install it if your Node cannot run a TypeScript scenario. */
-const installedByUser = new Set(['esbuild']);
-
 test('the dependencies are exactly the packages that the build bundles, copies or leaves external', () => {
-  const shipped = [...build.bundled, ...build.external.filter((name) => !installedByUser.has(name))];
+  const shipped = [...build.bundled, ...build.external];
   expect(Object.keys(manifest.dependencies).toSorted()).toEqual(shipped.toSorted());
 });
 

@@ -26,7 +26,7 @@ afterAll(() => directory?.remove());
 
 function lab(...args: string[]): Promise<{ exitCode: number; output: string }> {
   return new Promise((resolve) => {
-    const program = [...shortLived, '--import', 'tsx', join(root, 'lab/main.ts'), ...args];
+    const program = [...shortLived, join(root, 'lab/main.ts'), ...args];
     const child = execFile(process.execPath, program, { cwd: root, env: neutralEnvironment() }, (_, stdout, stderr) =>
       resolve({ exitCode: child.exitCode ?? 1, output: stdout + stderr }),
     );

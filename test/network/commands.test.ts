@@ -24,8 +24,8 @@ describe('properties of the decider', () => {
     return { state: events.reduce(decider.evolve, state), events };
   }
 
-  test('repeating a command immediately records nothing', () => {
-    fc.assert(
+  test('repeating a command immediately records nothing', async () => {
+    await fc.assert(
       fc.property(commands, (history) => {
         let state = decider.initial(ann);
         for (const next of history) {
@@ -36,8 +36,8 @@ describe('properties of the decider', () => {
     );
   });
 
-  test('replaying the recorded events restores the state', () => {
-    fc.assert(
+  test('replaying the recorded events restores the state', async () => {
+    await fc.assert(
       fc.property(commands, (history) => {
         let state = decider.initial(ann);
         const recorded: UserEvent[] = [];
@@ -51,8 +51,8 @@ describe('properties of the decider', () => {
     );
   });
 
-  test('commands with different conflict keys do not affect each other', () => {
-    fc.assert(
+  test('commands with different conflict keys do not affect each other', async () => {
+    await fc.assert(
       fc.property(commands, command, command, (history, one, other) => {
         const keys = [one, other].map((each) => definitionOf(each, decider).conflictKey(each));
         fc.pre(keys[0] !== keys[1] && !keys.includes(undefined));
@@ -65,8 +65,8 @@ describe('properties of the decider', () => {
     );
   });
 
-  test('deciding is deterministic and leaves the state unchanged', () => {
-    fc.assert(
+  test('deciding is deterministic and leaves the state unchanged', async () => {
+    await fc.assert(
       fc.property(commands, command, (history, next) => {
         let state = decider.initial(ann);
         for (const earlier of history) ({ state } = execute(state, earlier));

@@ -1,4 +1,4 @@
-import { createPrivateKey, hash, type JsonWebKey } from 'node:crypto';
+import { createPrivateKey, hash, type webcrypto } from 'node:crypto';
 import { createAuthenticator } from '../support/authenticator.ts';
 import { gql, type GraphqlResponse } from '../support/graphql-client.ts';
 import type { TestProvider } from '../support/identity-provider.ts';
@@ -47,7 +47,7 @@ interface StoredPasskey {
   readonly id: string;
   readonly userHandle: string;
   readonly origin: string;
-  readonly jwk: JsonWebKey;
+  readonly jwk: webcrypto.JsonWebKey;
 }
 
 export type Outcome = { readonly answer: unknown } | { readonly error: string | undefined };

@@ -12,7 +12,7 @@ import { shortLived } from './short-lived.ts';
 const run = promisify(execFile);
 const root = fileURLToPath(new URL('../..', import.meta.url));
 
-export const benchCommand: readonly string[] = [...shortLived, '--import', 'tsx', join(root, 'bench/main.ts')];
+export const benchCommand: readonly string[] = [...shortLived, join(root, 'bench/main.ts')];
 
 /** `npm run bench` with these arguments, without the build. */
 export const bench = (...args: string[]) => run(process.execPath, [...benchCommand, ...args], { cwd: root, env: neutralEnvironment() });

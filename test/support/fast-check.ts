@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { seed } from './seeds.ts';
 
 // By default, fast-check picks a new seed for every run.

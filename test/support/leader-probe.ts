@@ -38,7 +38,7 @@ export async function startLeaderProbe(servers: readonly string[], space: string
   async function probeOnce(): Promise<boolean> {
     const reply = await connection.request(subject, new Uint8Array(), { headers: fence, timeout: 250 }).catch(() => undefined);
     if (reply === undefined) return false;
-    const { error } = reply.json() as { error?: { err_code?: number } };
+    const { error } = reply.json<{ error?: { err_code?: number } }>();
     if (error === undefined) throw new Error('the log accepted a probe that it should have rejected');
     return error.err_code === 10_071;
   }

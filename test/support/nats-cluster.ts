@@ -70,7 +70,7 @@ export async function startNatsCluster(
   try {
     const first = await client();
     const request = async (subject: string) => {
-      const response = (await first.request(subject, '{}', { timeout: 1_000 })).json() as { error?: unknown };
+      const response = (await first.request(subject, '{}', { timeout: 1_000 })).json<{ error?: unknown }>();
       if (response.error) throw new Error(JSON.stringify(response.error));
       return response;
     };

@@ -58,7 +58,7 @@ export const natsMissing =
  */
 export async function startNatsServer(options: NatsServerOptions = {}, needed = standaloneVersionMin): Promise<NatsServer> {
   const found = findNatsServer(process.env, needed);
-  if ('problem' in found) throw new Error(`${found.problem}: run "npx tsx scripts/nats-server.ts"`);
+  if ('problem' in found) throw new Error(`${found.problem}: run "node scripts/nats-server.ts"`);
   const directory = await createTempDir('nats');
   const configFile = join(directory.path, 'nats.conf');
   await writeFile(configFile, configOf(options, directory.path));

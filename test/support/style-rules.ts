@@ -68,7 +68,6 @@ const allowedImporters: Readonly<Record<string, readonly string[]>> = {
   dataloader: ['src/gateway', 'src/network', 'src/api'],
   'lru-cache': ['src'],
   'cli-progress': ['src/cli/terminal'],
-  esbuild: ['src/operations/load'],
   '@streamparser/json': ['src/import/text'],
   papaparse: ['src/import/text', 'src/operations/admin', 'web/site/moderation/federation'],
   nodemailer: ['src/network/instance/mail/smtp.ts'],
@@ -199,7 +198,7 @@ const bans: readonly Ban[] = [
   {
     name: 'URLs are parsed by one function',
     pattern: /\bURL\.(?:canParse|parse)\(/,
-    instead: 'use parseUrl: Node 20 returns wrong results after a few thousand calls',
+    instead: 'use parseUrl: a long host takes quadratic time',
     bad: 'URL.canParse(text);',
     except: ['src/text/parse-url.ts'],
   },

@@ -38,7 +38,7 @@ async function runUntil(text: string, ...scenarios: readonly string[]) {
       const identities = new Set(started.map(({ identity }) => identity));
       expect(listProcesses().filter(({ identity, isZombie }) => identities.has(identity) && !isZombie)).toEqual([]);
       // The TypeScript loader creates its cache before the benchmark starts.
-      expect((await readdir(temporary)).filter((name) => !name.startsWith('tsx-'))).toEqual([]);
+      expect(await readdir(temporary)).toEqual([]);
     },
   };
 }

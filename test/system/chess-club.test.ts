@@ -8,7 +8,7 @@ import { gql } from '../support/graphql-client.ts';
 import { tempDir } from '../support/temp-dir.ts';
 
 async function openClub(data: string) {
-  const child = spawn(process.execPath, ['--import', 'tsx', 'examples/chess-club/main.ts', data, '0'], {
+  const child = spawn(process.execPath, ['examples/chess-club/main.ts', data, '0'], {
     stdio: ['ignore', 'pipe', 'inherit'],
   });
   const ended = once(child, 'exit');

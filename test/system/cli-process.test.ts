@@ -55,11 +55,11 @@ describe('the command line', () => {
   });
 
   test('prints the required version on an old Node.js', async () => {
-    const pretend = "Object.defineProperty(process, 'versions', { value: { ...process.versions, node: '18.20.4' } })";
+    const pretend = "Object.defineProperty(process, 'versions', { value: { ...process.versions, node: '24.12.0' } })";
     const options = { env: { NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(pretend)}` } };
     expect(await runStarling(['--version'], options)).toEqual({
       exitCode: 1,
-      output: expect.stringMatching(/^starling: Node 20\.19 or later is needed, and this is 18\.20\.4: .+\n$/),
+      output: expect.stringMatching(/^starling: Node 26 or later is needed, and this is 24\.12\.0: .+\n$/),
     });
   });
 });

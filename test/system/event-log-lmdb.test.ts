@@ -333,7 +333,7 @@ describe('failures of the LMDB log', () => {
       await openLmdbLog({ eventTypes, directory: ${JSON.stringify(directory)}, random: systemRandom, logger: silentLogger })
         .then(() => console.log('opened'), (error) => console.log(error.code, error.message));`;
     if (isRoot) await chmod(join(directory, '..'), 0o755);
-    const { stdout } = await run(process.execPath, ['--import', 'tsx', '--input-type=module', '--eval', source]);
+    const { stdout } = await run(process.execPath, ['--input-type=module', '--eval', source]);
     expect(stdout).toMatch(/^LOG_UNAVAILABLE permission denied for the event log directory: make the user that runs Starling its owner/);
   });
 

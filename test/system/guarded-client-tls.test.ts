@@ -33,7 +33,7 @@ test('the guarded client verifies certificates by name, reuses TLS connections a
   const { port } = server.address() as AddressInfo;
 
   async function request(trusted: string | undefined, ...hosts: string[]): Promise<string[]> {
-    const args = ['--import', 'tsx', '--input-type=module', '--eval', program, ...hosts.map((host) => `https://${host}:${port}/`)];
+    const args = ['--input-type=module', '--eval', program, ...hosts.map((host) => `https://${host}:${port}/`)];
     const { stdout } = await promisify(execFile)(process.execPath, args, {
       env: { ...neutralEnvironment(), NODE_EXTRA_CA_CERTS: trusted },
     });

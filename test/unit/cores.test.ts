@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { readConfig } from '../../src/config/config.ts';
-import { cpuQuota } from '../../src/node/cores/machine.ts';
 import { describePlan, planProcesses } from '../../src/node/cores/plan.ts';
 
 const configOf = (flags: Parameters<typeof readConfig>[0]) => readConfig(flags, {});
@@ -22,15 +21,4 @@ test('keeps all processes together within the PostgreSQL connection limit', () =
   expect([usedBy({}), usedBy({ database })]).toEqual([80, 16]);
   expect(describePlan(configOf({ cores: '4', database }))).toContain('2 gateways need --database-connections 24');
   expect(describePlan(configOf({ cores: '4', databaseConnections: '10' }))).toContain('one process');
-});
-
-test.each<[string, Record<string, string>, number]>([
-  ['', {}, Infinity],
-  ['0::/', { '/cpu.max': 'max 100000\n' }, Infinity],
-  ['0::/', { '/cpu.max': '150000 100000\n' }, 1.5],
-  ['0::/a/b', { '/a/cpu.max': '200000 100000\n', '/a/b/cpu.max': '800000 100000\n' }, 2],
-  ['3:cpu,cpuacct:/docker/1', { '/cpu/cpu.cfs_quota_us': '400000\n', '/cpu/cpu.cfs_period_us': '100000\n' }, 4],
-  ['3:cpu:/', { '/cpu/cpu.cfs_quota_us': '-1\n', '/cpu/cpu.cfs_period_us': '100000\n' }, Infinity],
-])('the cgroup "%s" with %o allows %d cores', (groups, files, cores) => {
-  expect(cpuQuota((path) => (path === '/proc/self/cgroup' ? groups : (files[path.replace('/sys/fs/cgroup', '')] ?? '')))).toBe(cores);
 });

@@ -121,7 +121,7 @@ describe('the image', () => {
     expect(argumentsOf('ARG')).toContainEqual(expect.stringMatching(/^NODE=\d+\.\d+\.\d+-bookworm-slim$/));
     const project = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { engines: { node: string } };
     const node = /NODE=([\d.]+)/.exec(dockerfile)![1]!;
-    expect(isOlder(node, `${/\d+\.\d+/.exec(project.engines.node)![0]}.0`)).toBe(false);
+    expect(isOlder(node, `${/\d+/.exec(project.engines.node)![0]}.0.0`)).toBe(false);
   });
 
   it('installs packages without running their scripts', () => {

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../src/platform/group-by.ts';
 import { fanOut, type SiteData, type SitePost } from '../../traffic/site-data.ts';
 import type { Network } from '../peer.ts';
 import { homeMax } from '../redis-fan-out.ts';
@@ -13,8 +12,8 @@ export interface StoredPost extends Omit<SitePost, 'path' | 'number'> {
 
 /** Returns the commands that fill an empty server. Lists are newest first. */
 export function* loadCommands(data: SiteData & Pick<Network, 'sessions'>): Generator<string[]> {
-  const replies = groupBy(data.posts, ({ parentId }) => parentId);
-  const [reposts, likes] = [groupBy(data.reposts, ({ post }) => post), groupBy(data.likes, ({ post }) => post)];
+  const replies = Map.groupBy(data.posts, ({ parentId }) => parentId);
+  const [reposts, likes] = [Map.groupBy(data.reposts, ({ post }) => post), Map.groupBy(data.likes, ({ post }) => post)];
   for (const { number, path, ...post } of data.posts) {
     const stored: StoredPost = {
       ...post,
@@ -28,11 +27,12 @@ export function* loadCommands(data: SiteData & Pick<Network, 'sessions'>): Gener
   }
   for (const { id, ...user } of data.users) yield ['SET', `user:${id}`, JSON.stringify(user)];
   for (const { token, user } of data.sessions) yield ['SET', `session:${token}`, user];
-  for (const [user, all] of groupBy(data.follows, ({ follower }) => follower))
+  for (const [user, all] of Map.groupBy(data.follows, ({ follower }) => follower))
     yield ['SADD', `following:${user}`, ...all.map(({ followee }) => followee)];
   for (const kind of ['likes', 'reposts'] as const)
-    for (const [user, all] of groupBy(data[kind], (each) => each.user)) yield ['SADD', `${kind}:${user}`, ...all.map(({ post }) => post)];
-  for (const [user, all] of groupBy(data.notifications, ({ recipient }) => recipient))
+    for (const [user, all] of Map.groupBy(data[kind], (each) => each.user))
+      yield ['SADD', `${kind}:${user}`, ...all.map(({ post }) => post)];
+  for (const [user, all] of Map.groupBy(data.notifications, ({ recipient }) => recipient))
     yield ['LPUSH', `notifications:${user}`, ...all.map((each) => JSON.stringify({ ...each, recipient: undefined }))];
   for (const [user, home] of fanOut(data, homeMax)) {
     const entries = home.map(({ number, post, repostedBy }) => (repostedBy ? `${number} ${post.number} ${repostedBy}` : number));

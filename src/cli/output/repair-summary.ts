@@ -3,7 +3,6 @@ import { nameCommits } from '../../operations/log-repair/commits.ts';
 import type { Loss } from '../../operations/log-repair/give-up/give-up.ts';
 import type { BackupUse } from '../../operations/log-repair/plan-repair.ts';
 import type { RepairReport } from '../../operations/log-repair/repair-log.ts';
-import { groupBy } from '../../platform/group-by.ts';
 import { counted } from '../../text/counted.ts';
 
 const precautionTexts: Partial<Record<EventType, string>> = {
@@ -31,7 +30,7 @@ export function describeRepair(report: RepairReport): string[] {
   const damaged = backups.reduce((sum, { taken }) => sum + taken.length, corrected.length - withheld.length + (loss?.commits.length ?? 0));
   return [
     `Checked ${counted(total, 'commit')}: ${damaged === 0 ? 'none' : damaged.toLocaleString('en-US')} damaged or missing.`,
-    ...[...groupBy(backups, ({ name }) => name)].map(([name, uses]) => describeBackup(name, uses)),
+    ...[...Map.groupBy(backups, ({ name }) => name)].map(([name, uses]) => describeBackup(name, uses)),
     ...unread.map((problem) => `Warning: ${problem}`),
     ...(loss && backups.length === 0 ? ['No backup was consulted. If you have one, name it with --from.'] : []),
     ...(withheld.length > 0
@@ -58,7 +57,7 @@ function describeBackup(name: string, uses: readonly BackupUse[]): string {
 
 function describeLoss({ commits, types, recreated, precautions, nameOf }: Loss, isDone: boolean): string[] {
   const lines = [`${isDone ? 'Gave up' : 'There is no usable copy of'} ${counted(commits.length, 'commit')}:`];
-  for (const [stream, own] of groupBy(commits, (commit) => commit.stream)) {
+  for (const [stream, own] of Map.groupBy(commits, (commit) => commit.stream)) {
     const legible = [...new Set(own.flatMap(({ legibleTypes }) => legibleTypes))].join(', ');
     const what = `${nameCommits(own.map(({ commit }) => commit))}, written after ${new Date(own[0]!.time).toISOString()}`;
     lines.push(`  ${stream ? nameOf(stream) : 'unknown owner'}: ${what}${legible && ` (${legible})`}`);
@@ -77,7 +76,7 @@ function describeLoss({ commits, types, recreated, precautions, nameOf }: Loss, 
   ] as const;
   for (const [heading, additions, texts] of sections) {
     if (additions.length > 0) lines.push(heading);
-    for (const [stream, own] of groupBy(additions, (addition) => addition.stream)) {
+    for (const [stream, own] of Map.groupBy(additions, (addition) => addition.stream)) {
       const names = own.map(({ event }) => (texts as typeof precautionTexts)[event.type] ?? event.type);
       lines.push(`  ${nameOf(stream)}: ${[...new Set(names)].join(', ')}`);
     }

@@ -21,7 +21,7 @@ export const apiLimits = {
    * time.
    */
   queryTokensMax: 1_000,
-  /** Cost of the pairwise field comparisons during validation. This allows the same field about 700 times in one selection. */
+  /** Cost of the pairwise field comparisons during validation. */
   queryComparisonMax: 500_000,
   /** Size of a GraphQL document. */
   queryBytesMax: 32 * 1024,

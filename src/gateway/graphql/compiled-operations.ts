@@ -40,8 +40,8 @@ export class CompiledOperations {
     if (entry.requests++ === compiledAfter) entry.plan = this.#compile(definition, request.query);
     if (entry.plan === undefined) return undefined;
     const declared = definition.variableDefinitions ?? [];
-    const { coerced, errors } = getVariableValues(this.#schema, declared, request.variables ?? {}, { maxErrors: variableErrorsMax });
-    return errors ? { errors } : new Execution(entry.plan, this.#templates, coerced, context).run();
+    const { variableValues, errors } = getVariableValues(this.#schema, declared, request.variables ?? {}, { maxErrors: variableErrorsMax });
+    return errors ? { errors } : new Execution(entry.plan, this.#templates, variableValues, context).run();
   }
 
   #compile(definition: OperationDefinitionNode, query: string): Plan | undefined {

@@ -63,7 +63,7 @@ function parseAndMeasure(schema: GraphQLSchema, source: string): Prepared {
     return { document, analysis };
   } catch (error) {
     if (!(error instanceof GraphQLError)) throw error;
-    const tooMany = error.message.includes(`more that ${limits.queryTokensMax} tokens`);
+    const tooMany = error.message.includes(`more than ${limits.queryTokensMax} tokens`);
     return { errors: [tooMany ? apiError('QUERY_TOO_COMPLEX', `A document can have at most ${limits.queryTokensMax} tokens.`) : error] };
   }
 }

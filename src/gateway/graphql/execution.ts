@@ -6,6 +6,7 @@ import {
   type GraphQLError,
   type GraphQLResolveInfo,
   type ResponsePath,
+  type VariableValues,
 } from 'graphql';
 import type { MaybePromise } from '../../platform/maybe-promise.ts';
 import { toJson, type Json } from './json.ts';
@@ -24,15 +25,21 @@ type Path = ResponsePath | undefined;
 const rootValue: Row = Object.freeze({});
 const noArguments = Object.freeze({});
 
+/** A compiled operation is never aborted, and nothing waits for its abandoned work. */
+const asyncInfo: Pick<GraphQLResolveInfo, 'getAbortSignal' | 'getAsyncHelpers'> = {
+  getAbortSignal: () => undefined,
+  getAsyncHelpers: () => ({ promiseAll: (values) => Promise.all(values), track: (values) => void Promise.allSettled(values) }),
+};
+
 /** Executes one request according to section 6 of the GraphQL specification. It stays synchronous wherever the resolvers are. */
 export class Execution {
   readonly #plan: Plan;
   readonly #templates: TemplateCache;
-  readonly #variables: Row;
+  readonly #variables: VariableValues;
   readonly #context: unknown;
   #errors: GraphQLError[] | undefined;
 
-  constructor(plan: Plan, templates: TemplateCache, variables: Row, context: unknown) {
+  constructor(plan: Plan, templates: TemplateCache, variables: VariableValues, context: unknown) {
     this.#plan = plan;
     this.#templates = templates;
     this.#variables = variables;
@@ -148,7 +155,7 @@ export class Execution {
     if (value instanceof Error) throw value;
     switch (shape.kind) {
       case 'leaf':
-        return start + toJson(shape.of.serialize(value));
+        return start + toJson(shape.of.coerceOutputValue(value));
       case 'list':
         return this.#list(start, field, shape.of, value as Iterable<unknown>, extendPath(prev, key));
       case 'object':
@@ -164,7 +171,7 @@ export class Execution {
     const { schema, fragments, operation } = this.#plan;
     const { name: fieldName, type: returnType } = definition;
     const [path, variableValues] = [extendPath(prev, key), this.#variables];
-    return { fieldName, fieldNodes, returnType, parentType, path, schema, fragments, rootValue, operation, variableValues };
+    return { fieldName, fieldNodes, returnType, parentType, path, schema, fragments, rootValue, operation, variableValues, ...asyncInfo };
   }
 }
 

@@ -1,4 +1,13 @@
-import { GraphQLInt, Kind, getNullableType, isListType, type FieldNode, type GraphQLField, type ValueNode } from 'graphql';
+import {
+  GraphQLInt,
+  Kind,
+  getNullableType,
+  isListType,
+  type FieldNode,
+  type GraphQLArgument,
+  type GraphQLField,
+  type ValueNode,
+} from 'graphql';
 import { limits } from '../../config/limits.ts';
 
 export type Variables = Readonly<Record<string, unknown>> | null | undefined;
@@ -23,7 +32,7 @@ export function listSizeOf(field: Field): ListSize | undefined {
   }
   const first = field.args.find(({ name, type }) => name === 'first' && type === GraphQLInt);
   if (!first) return undefined;
-  const sizeDefault = typeof first.defaultValue === 'number' ? first.defaultValue : limits.pageSizeDefault;
+  const sizeDefault = defaultPageSize(first);
   return {
     requested(node, variables) {
       const size = intArgument(node, 'first', variables) ?? intArgument(node, 'last', variables) ?? sizeDefault;
@@ -32,6 +41,8 @@ export function listSizeOf(field: Field): ListSize | undefined {
     },
   };
 }
+
+export const defaultPageSize = (first: GraphQLArgument): number => toInt(first.default?.literal, null) ?? limits.pageSizeDefault;
 
 function declaredSize({ astNode }: Field, argument: 'assumedSize' | 'typicalSize'): number | undefined {
   const directive = astNode?.directives?.find(({ name }) => name.value === 'listSize');

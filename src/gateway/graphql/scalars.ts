@@ -4,7 +4,10 @@ import { formatPosition, parsePosition, type Position } from '../../events/posit
 import { badUserInput } from '../errors.ts';
 import { parseIsoTime } from '../../platform/iso-time.ts';
 
-type Scalar<Internal, External> = Pick<GraphQLScalarTypeConfig<Internal, External>, 'serialize' | 'parseValue' | 'parseLiteral'>;
+type Scalar<Internal, External> = Pick<
+  GraphQLScalarTypeConfig<Internal, External>,
+  'coerceOutputValue' | 'coerceInputValue' | 'coerceInputLiteral'
+>;
 
 /** Formatted dates are cached. Most pages repeat recent entries, and formatting a date costs more than all of an entry's other fields. */
 const cachedDatesMax = 10_000;
@@ -13,25 +16,25 @@ const dates = new LRUCache<number, string>({ max: cachedDatesMax, memoMethod: (m
 
 /** Represented internally as epoch milliseconds. Output only. */
 const dateTime: Scalar<number, string> = {
-  serialize: (value) => dates.memo(value as number),
-  parseValue: (value) => timeFrom(value),
-  parseLiteral: (node) => timeFrom(node.kind === Kind.STRING ? node.value : undefined),
+  coerceOutputValue: (value) => dates.memo(value as number),
+  coerceInputValue: (value) => timeFrom(value),
+  coerceInputLiteral: (node) => timeFrom(node.kind === Kind.STRING ? node.value : undefined),
 };
 
 /** Resolvers must check that the position belongs to this log. */
 const position: Scalar<Position, string> = {
-  serialize: (value) => formatPosition(value as Position),
-  parseValue: (value) => positionFrom(value),
-  parseLiteral: (node) => positionFrom(node.kind === Kind.STRING ? node.value : undefined),
+  coerceOutputValue: (value) => formatPosition(value as Position),
+  coerceInputValue: (value) => positionFrom(value),
+  coerceInputLiteral: (node) => positionFrom(node.kind === Kind.STRING ? node.value : undefined),
 };
 
 const long: Scalar<number, number> = {
-  serialize(value) {
+  coerceOutputValue(value) {
     if (!Number.isSafeInteger(value)) throw new TypeError('a Long must be a safe integer');
     return value as number;
   },
-  parseValue: notAnInput('Long'),
-  parseLiteral: notAnInput('Long'),
+  coerceInputValue: notAnInput('Long'),
+  coerceInputLiteral: notAnInput('Long'),
 };
 
 export const scalars = { DateTime: dateTime, Position: position, Long: long };

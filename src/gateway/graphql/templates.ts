@@ -77,7 +77,7 @@ function serializePlain({ start, ifNull, shape }: Field, value: unknown): Json {
   if (shape.kind === 'list' && isEmptyList(value)) return `${start}[]`;
   if (shape.kind !== 'leaf' || typeof value === 'object') return '';
   try {
-    return start + toJson(shape.of.serialize(value));
+    return start + toJson(shape.of.coerceOutputValue(value));
   } catch {
     return '';
   }

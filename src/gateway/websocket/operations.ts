@@ -2,6 +2,7 @@ import {
   GraphQLError,
   Kind,
   createSourceEventStream,
+  validateSubscriptionArgs,
   execute,
   getOperationAST,
   type DocumentNode,
@@ -185,9 +186,14 @@ function checkSize(messageBytes: number, { tokenCount = 0 }: DocumentNode): void
 }
 
 async function openStream(args: OperationArgs, { tracer }: GatewayServices): Promise<LiveStream<LiveItem>> {
-  const source = await traceOperation((given) => createSourceEventStream(given), tracer)(args);
+  const source = await traceOperation(createStream, tracer)(args);
   if (source instanceof LiveStream) return source as LiveStream<LiveItem>;
   throw new SubscribeFailed(('errors' in source && source.errors) || [badUserInput('The subscription must select a field.')]);
+}
+
+function createStream(args: ExecutionArgs): ReturnType<typeof createSourceEventStream> {
+  const validated = validateSubscriptionArgs(args);
+  return 'schema' in validated ? createSourceEventStream(validated) : { errors: validated };
 }
 
 function isReplaced({ starting }: OperationArgs): boolean {

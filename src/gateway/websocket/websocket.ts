@@ -12,7 +12,6 @@ import type { TrustedProxies } from '../../config/addresses/trusted-proxies.ts';
 import { shareOf } from '../siblings.ts';
 import { Client } from './client.ts';
 import { createOutbox } from './outbox.ts';
-import { ignoreUpgrade, upgradeOnlyWebSockets, wantsWebSocket } from './upgrades.ts';
 import { Operations } from './operations.ts';
 import { startPings } from './pings.ts';
 import { chooseProtocol, createProtocol, type SocketHandler } from './protocol.ts';
@@ -56,7 +55,6 @@ export function attachWebSocket(server: Server, options: WebSocketOptions): { cl
   const pings = startPings(() => sockets.clients, { clock, intervalMs: timings?.pingMs ?? limits.socketPingMs });
 
   function upgrade(request: IncomingMessage, stream: Duplex, head: Buffer): void {
-    if (!wantsWebSocket(request)) return ignoreUpgrade(server, request, stream, head);
     stream.on('error', () => stream.destroy());
     const isBuilt = options.isBuilt?.() ?? true;
     if (isBuilt === true) route(request, stream, head);
@@ -107,7 +105,8 @@ export function attachWebSocket(server: Server, options: WebSocketOptions): { cl
     });
   }
 
-  upgradeOnlyWebSockets(server);
+  // Some HTTP clients offer h2c on every request, and continue without it.
+  Object.assign(server, { shouldUpgradeCallback: ({ headers }: IncomingMessage) => headers.upgrade?.toLowerCase() === 'websocket' });
   server.on('upgrade', upgrade);
   return {
     // The `upgrade` listener stays while the server is listening, so that new WebSockets get a 503 instead of being handled as plain GET

@@ -1,3 +1,4 @@
+import type { SetView } from '../../platform/collections/large-collections.ts';
 import type { UserId } from '../../events/ids.ts';
 import { hostOfHandle } from '../../text/addresses.ts';
 
@@ -8,12 +9,12 @@ export interface Viewer {
   /** Null for an anonymous viewer. */
   readonly viewerId: UserId | null;
   readonly followees: Pick<ReadonlySet<UserId>, 'has'>;
-  readonly blocked: ReadonlySet<UserId>;
-  readonly blockedBy: ReadonlySet<UserId>;
-  readonly muted: ReadonlySet<UserId>;
-  readonly blockedDomains?: ReadonlySet<string> | undefined;
+  readonly blocked: SetView<UserId>;
+  readonly blockedBy: SetView<UserId>;
+  readonly muted: SetView<UserId>;
+  readonly blockedDomains?: SetView<string> | undefined;
   /** The channels that the viewer manages. Omit it for a home timeline, where a manager is an ordinary member. */
-  readonly managedChannels?: ReadonlySet<UserId> | undefined;
+  readonly managedChannels?: SetView<UserId> | undefined;
   /** The suspended and deleted channels. Omit it if their posts have already been left out. */
   readonly inactive?: Pick<ReadonlySet<UserId>, 'has'>;
 }

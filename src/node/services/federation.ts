@@ -30,7 +30,7 @@ export async function addFederation({ ports, config, stack }: Wiring, local: Job
 
   const federation: Federation = {
     origin,
-    publicKeyPem: createPublicKey(privateKey).export({ type: 'spki', format: 'pem' }).toString(),
+    publicKeyPem: createPublicKey(privateKey).export({ type: 'spki', format: 'pem' }),
     firstCommit: commit,
     client,
     get domains() {

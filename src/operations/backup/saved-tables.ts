@@ -49,7 +49,7 @@ export function formatRow(table: string, row: string): string {
 }
 
 export async function* readRows(path: string): AsyncIterable<SavedRow> {
-  // Not `readline`: since Node.js 24, it also splits at U+2028 and U+2029, which JSON does not escape.
+  // Not `readline`, which also splits at U+2028 and U+2029, which JSON does not escape.
   let rest = '';
   for await (const chunk of createReadStream(path, 'utf8')) {
     const lines = (rest + (chunk as string)).split('\n');

@@ -1,6 +1,5 @@
-import { mkdtemp, readFile, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { readFile } from 'node:fs/promises';
+import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { UsageError } from '../../config/usage-error.ts';
 import { describeImportError } from '../../platform/module-errors.ts';
@@ -43,38 +42,8 @@ async function importFile(file: string): Promise<object> {
     throw new UsageError(`the scenario cannot be read: ${(cause as Error).message}`);
   });
   try {
-    const supportsTypeScript = 'typescript' in process.features && process.features.typescript !== false;
-    if (!file.endsWith('.ts') || supportsTypeScript) return (await import(pathToFileURL(file).href)) as object;
-    return await importWithoutTypes(file);
+    return (await import(pathToFileURL(file).href)) as object;
   } catch (error) {
-    if (error instanceof UsageError) throw error;
     throw new UsageError(`the scenario failed: ${await describeImportError(error, file, text)}`);
-  }
-}
-
-/** Compiles the file with esbuild, for Node versions that cannot run TypeScript. */
-async function importWithoutTypes(file: string): Promise<object> {
-  const esbuild = await import('esbuild').catch(() => {
-    throw new UsageError(
-      `Node ${process.versions.node} cannot run TypeScript: run "npm install esbuild", use Node 22.18 or later, or write the scenario as .js`,
-    );
-  });
-  const folder = await mkdtemp(join(tmpdir(), 'starling-scenario-'));
-  const outfile = join(folder, 'scenario.mjs');
-  // Make stack traces point to the original file.
-  process.setSourceMapsEnabled(true);
-  try {
-    await esbuild.build({
-      entryPoints: [file],
-      outfile,
-      bundle: true,
-      format: 'esm',
-      platform: 'node',
-      sourcemap: 'inline',
-      logLevel: 'silent',
-    });
-    return (await import(pathToFileURL(outfile).href)) as object;
-  } finally {
-    await rm(folder, { recursive: true, force: true });
   }
 }

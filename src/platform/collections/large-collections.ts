@@ -27,7 +27,13 @@ export class LargeMap<Key, Value extends object | number> {
   }
 }
 
-export class LargeSet<Key> implements ReadonlySet<Key> {
+/** What a `Set` and a `LargeSet` have in common. */
+export interface SetView<Key> extends Iterable<Key> {
+  readonly size: number;
+  has(key: Key): boolean;
+}
+
+export class LargeSet<Key> implements SetView<Key> {
   readonly #parts: Set<Key>[];
 
   /** Takes ownership of `first`. */
@@ -55,26 +61,15 @@ export class LargeSet<Key> implements ReadonlySet<Key> {
   *[Symbol.iterator](): SetIterator<Key> {
     for (const each of this.#parts) yield* each;
   }
-
-  keys = this[Symbol.iterator];
-  values = this[Symbol.iterator];
-
-  *entries(): SetIterator<[Key, Key]> {
-    for (const key of this) yield [key, key];
-  }
-
-  forEach(visit: (value: Key, key: Key, set: this) => void): void {
-    for (const key of this) visit(key, key, this);
-  }
 }
 
-const emptySet: ReadonlySet<never> = new Set();
+const emptySet: SetView<never> = new Set();
 
 /** A multimap. A key is removed when its set becomes empty. */
 export class SetsByKey<Key, Value> {
   readonly #sets = new LargeMap<Key, Set<Value> | LargeSet<Value>>();
 
-  get(key: Key): ReadonlySet<Value> {
+  get(key: Key): SetView<Value> {
     return this.#sets.get(key) ?? emptySet;
   }
 

@@ -76,7 +76,7 @@ export function generateOperation(
   random: Random,
   wanted?: string,
 ): GeneratedOperation {
-  const fields = schema.getRootType(kind as never)!.getFields();
+  const fields = schema.getRootType(kind)!.getFields();
   const field = wanted === undefined ? oneOf(Object.values(fields), random) : fields[wanted]!;
   const generator = new Generator(schema, known, random);
   const selected = generator.select(field, 0);

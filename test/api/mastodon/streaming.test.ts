@@ -170,12 +170,8 @@ describe('streaming', () => {
     const fay = await createUser('fay');
     const open = (path: string, token = fay.token) =>
       fetch(`${system.urls[1]}/api/v1/streaming${path}`, { headers: { authorization: `Bearer ${token}` } });
-    const rejected = await Promise.all([
-      open(''),
-      open('/user', 'none'),
-      open('/user', await fay.tokenFor('write')),
-      open('/hashtag?tag=!'),
-    ]);
+    const writeOnly = await fay.tokenFor('write');
+    const rejected = await Promise.all([open(''), open('/user', 'none'), open('/user', writeOnly), open('/hashtag?tag=!')]);
     expect(rejected.map(({ status }) => status)).toEqual([404, 401, 403, 400]);
     expect(await (await open('/health', 'none')).text()).toBe('OK');
     await (await open('/public/local')).body!.cancel();

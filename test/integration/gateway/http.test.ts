@@ -105,13 +105,13 @@ describe('an invalid document', () => {
     [
       'a variable of the wrong type',
       { query: 'query ($handle: String!) { user(handle: $handle) { id } }', variables: { handle: ['ada'] } },
-      'Variable "$handle" got an invalid value; String cannot represent a non string value.',
+      'Variable "$handle" has invalid value: String cannot represent a non string value.',
       { locations: [{ line: 1, column: 8 }] },
     ],
     [
       'a variable that is missing',
       { query: 'query ($handle: String!) { user(handle: $handle) { id } }' },
-      'Variable "$handle" of required type "String!" was not provided.',
+      'Variable "$handle" has invalid value: Expected a value of non-null type "String!" to be provided.',
       { locations: [{ line: 1, column: 8 }] },
     ],
     [
@@ -120,7 +120,7 @@ describe('an invalid document', () => {
         query: 'mutation ($input: LoginInput!) { login(input: $input) { token } }',
         variables: { input: { handle: 'a', password: 'b', admin: true } },
       },
-      'Variable "$input" got an invalid value; Field "admin" is not defined by type "LoginInput".',
+      'Variable "$input" has invalid value: Expected value of type "LoginInput" not to include unknown field "admin".',
       { locations: [{ line: 1, column: 11 }] },
     ],
     [
@@ -144,18 +144,26 @@ describe('an invalid document', () => {
   });
 
   test.each([
-    [{ handle: 7, password: 'my secret' }, ' at "input.handle"; String cannot represent a non string value.'],
-    [{ password: 'my secret' }, '; Field "handle" of required type "String!" was not provided.'],
-    [{ handle: 'a', pasword: 'my secret' }, '; Field "password" of required type "String!" was not provided.'],
-    [{ handle: 'a', password: ['my; secret: 1'] }, ' at "input.password"; String cannot represent a non string value.'],
-    ['my secret', '; Expected type "RegisterInput" to be an object.'],
+    [{ handle: 7, password: 'my secret' }, ' at .handle: String cannot represent a non string value.'],
+    [{ password: 'my secret' }, ': Expected value of type "RegisterInput" to include required field "handle".'],
+    [{ handle: 'a', pasword: 'my secret' }, ': Expected value of type "RegisterInput" to include required field "password".'],
+    [{ handle: 'a', password: ['my; secret: 1'] }, ' at .password: String cannot represent a non string value.'],
+    ['my secret', ': Expected value of type "RegisterInput" to be an object.'],
   ])('never has its password echoed in the error: %j', async (input, what) => {
     const query = 'mutation ($input: RegisterInput!) { register(input: $input) { token } }';
     const response = await system.post(json({ query, variables: { input } }));
     expect(response.status).toBe(400);
-    expect((response.body as { errors: unknown[] }).errors[0]).toMatchObject({ message: `Variable "$input" got an invalid value${what}` });
+    expect((response.body as { errors: unknown[] }).errors[0]).toMatchObject({ message: `Variable "$input" has invalid value${what}` });
     expect(json(response.body)).not.toContain('secret');
   });
+
+  test.each(['password: "my secret"', 'handle: "a", password: "my secret", admin: true'])(
+    'never has a password in the document echoed in the error: %s',
+    async (fields) => {
+      const response = await system.post(json({ query: `mutation { login(input: { ${fields} }) { token } }` }));
+      expect([response.status, json(response.body)]).toEqual([400, expect.not.stringContaining('secret')]);
+    },
+  );
 
   test('explains that a subscription needs a WebSocket', async () => {
     const response = await system.post(json({ query: 'subscription { homeTimeline { cursor } }' }));
@@ -269,7 +277,7 @@ describe('limits', () => {
       expect([errors, Object.keys(data).length, data.a7.handle]).toEqual([[], 25, 'large_asker']);
       expect(await send({})).toMatchObject({
         status: 400,
-        errors: [{ message: 'Variable "$handle" of required type "String!" was not provided.' }],
+        errors: [{ message: 'Variable "$handle" has invalid value: Expected a value of non-null type "String!" to be provided.' }],
       });
       expect((await system.request(query, { handle: 'large_asker' }, token)).errors).toMatchObject([
         { message: '"first" must be from 0 to 100, not -1.', path: ['home'], extensions: { code: 'BAD_USER_INPUT' } },

@@ -99,7 +99,7 @@ const summarizeUsers = (page: Page<RelatedUserRow>) => ({
 describe('pages', () => {
   it('match a reference model in both directions, with exact counts', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.array(action, { minLength: 1, maxLength: 60 }),
         fc.array(
           fc.record({

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import type { RecordedCommit } from '../../../src/events/event-log.ts';
 import { compareLiveData } from '../../../src/operations/erase/checks/compare-live-data.ts';
-import { groupBy } from '../../../src/platform/group-by.ts';
 import { seedsToRun } from '../../support/seeds.ts';
 import { usePostgres } from '../projections/setup.ts';
 import { createChoices, markersIn } from './choices.ts';
@@ -71,7 +70,7 @@ test.each(seedsToRun(2))('the live data check rejects the loss of live text that
         .flatMap(([field, value]) => markersIn(value).map((marker) => ({ field: `${event.type}.${field}`, index, marker })));
     }),
   );
-  const onlyInLog = groupBy(
+  const onlyInLog = Map.groupBy(
     values.filter(({ marker }) => !inTables.has(marker)),
     ({ field }) => field,
   );

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 /** Files in src/network that read posts without an audience check, and why that is safe. */
 const exemptions = {
   'content/channels/queries.ts': 'the viewer’s own posts, and which pinned posts are gone',
+  'content/edits/export.ts': 'the user’s own posts',
   'content/edits/queries.ts': 'returns ids; the posts are then loaded for each viewer',
   'content/remote-community-posts/queries.ts': 'lists only posts that are not restricted, and its callers apply the viewer’s rules',
   'content/interaction-policies/queries.ts': 'finds who must approve an interaction, and returns no post',

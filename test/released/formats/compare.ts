@@ -31,7 +31,7 @@ function* compareEvents(released: Formats['events'], current: Formats['events'])
       const fields = changedPaths(before.fields, now.fields);
       yield (
         `The released event ${name} has changed${fields.length > 0 ? ` in ${fields.join(', ')}` : ''}. ` +
-          `Give it version ${before.version + 1}, generation ${next}, and an upcaster from version ${before.version}.`
+        `Give it version ${before.version + 1}, generation ${next}, and an upcaster from version ${before.version}.`
       );
     }
   }
@@ -51,12 +51,12 @@ function* compareCommands(released: Formats['commands'], current: Formats['comma
         if (fieldFormats[field] !== next)
           yield (
             `The field ${field} is new or has changed, and released nodes would misread it. Return ${next} from the command's ` +
-              '`requiredFormat` when the field is used, and add an example to `newFields` in test/unit/released-formats.test.ts.'
+            '`requiredFormat` when the field is used, and add an example to `newFields` in test/unit/released-formats.test.ts.'
           );
         else if (!isAdvertised)
           yield (
             `The field ${field} requires format ${next}, which nodes advertise only if a command has it. ` +
-              `Add a command with format ${next} instead of the field.`
+            `Add a command with format ${next} instead of the field.`
           );
       }
   }
@@ -72,7 +72,7 @@ function* compareReadModels(released: Formats['readModels'], current: Formats['r
     if (now.version !== next || (schema && now.schemas[0] === schema))
       yield (
         `The read model ${name} has changed${tables.length > 0 ? ` in ${tables.join(', ')}` : ''}, ` +
-          `but version ${before.version} has been released. Set ${versionLocations[name] ?? 'its version'} to ${next}.`
+        `but version ${before.version} has been released. Set ${versionLocations[name] ?? 'its version'} to ${next}.`
       );
     if (schema && !now.schemas.slice(1).includes(schema))
       yield `Add '${schema}' to the \`formerSchemas\` of the read model ${name}, so that its old tables are dropped after an upgrade.`;
@@ -88,12 +88,12 @@ function* compareSchemaVersion(released: Formats, current: Formats): Iterable<st
     if (before)
       yield (
         `The released migration "${name}" was changed or removed, but existing databases never run it again. ` +
-          'Restore it, and add a migration with a new name.'
+        'Restore it, and add a migration with a new name.'
       );
   for (const [name] of differences(released.numberedMigrations, current.numberedMigrations))
     yield (
       `The numbered migration ${name} was added, changed or removed, which stops released nodes from starting. ` +
-        'Undo that, and add a named migration (`StateTableSql`).'
+      'Undo that, and add a named migration (`StateTableSql`).'
     );
 }
 

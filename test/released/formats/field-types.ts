@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { API, SymbolFlags, TypeFlags, type Checker, type Type, type TypeReference } from 'typescript/unstable/sync';
+import { API, SymbolFlags, TypeFlags, type Checker, type Type, type TypeReference } from 'typescript/sync';
 
 /**
  * Lists the fields of each event and command, by name. A field is a path and the values that it can have, such as
@@ -11,11 +11,11 @@ export function readFieldTypes(): Record<'events' | 'commands', Record<string, s
   const config = resolve(import.meta.dirname, 'tsconfig.json');
   const api = new API({ cwd: import.meta.dirname });
   try {
-    const { program, checker } = api.updateSnapshot({ openProjects: [config] }).getProject(config)!;
+    const { program, checker } = api.createSnapshot({ openProjects: [config] }).getConfiguredProject(config)!;
     const module = checker.getSymbolAtLocation(program.getSourceFile(resolve(import.meta.dirname, 'wire-types.ts'))!)!;
     const read = (name: string) => {
       const types = checker.getPropertiesOfType(checker.getDeclaredTypeOfSymbol(checker.getMemberInModuleExports(module, name)!));
-      return Object.fromEntries(types.map((type) => [type.name, listFields(checker, checker.getTypeOfSymbol(type)!)]));
+      return Object.fromEntries(types.map((type) => [type.name, listFields(checker, checker.getTypeOfSymbol(type))]));
     };
     return { events: read('StoredEvents'), commands: read('SentCommands') };
   } finally {
@@ -40,7 +40,7 @@ function listFields(checker: Checker, root: Type): string[] {
       return checker.getTypeArguments(type as TypeReference).forEach((element, index) => visitPart(element, `[${index}]`));
     for (const { valueType } of checker.getIndexInfosOfType(type)) visitPart(valueType, '.*');
     for (const property of checker.getPropertiesOfType(type))
-      visitPart(checker.getTypeOfSymbol(property)!, `.${property.name}${property.flags & SymbolFlags.Optional ? '?' : ''}`);
+      visitPart(checker.getTypeOfSymbol(property), `.${property.name}${property.flags & SymbolFlags.Optional ? '?' : ''}`);
   }
 
   visit(root, '', []);

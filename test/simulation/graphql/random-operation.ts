@@ -42,7 +42,7 @@ const invalidValues = [1.5, 'wrong', true, [], {}, null];
 export function randomOperation(schema: GraphQLSchema, random: Random): RandomOperation {
   const kind = random.float() < 0.8 ? 'query' : 'mutation';
   const writer = new Writer(schema, random);
-  const selections = writer.selections(schema.getRootType(kind as never)!, 0);
+  const selections = writer.selections(schema.getRootType(kind)!, 0);
   const declared = writer.variables.map(({ text }) => text).join(', ');
   return {
     query: `${kind} ${declared && `(${declared})`} { ${selections} } ${writer.fragments.map(({ text }) => text).join(' ')}`,
@@ -50,7 +50,7 @@ export function randomOperation(schema: GraphQLSchema, random: Random): RandomOp
   };
 }
 
-type Input = Pick<GraphQLArgument, 'name' | 'type' | 'defaultValue'>;
+type Input = Pick<GraphQLArgument, 'name' | 'type' | 'default'>;
 
 class Writer {
   readonly variables: { readonly name: string; readonly type: GraphQLInputType; readonly text: string }[] = [];
@@ -121,26 +121,26 @@ class Writer {
   }
 
   #pickInputs<Each extends Input>(all: readonly Each[]): Each[] {
-    return all.filter(({ type, defaultValue }) => (isNonNullType(type) && defaultValue === undefined) || this.#chance(0.35));
+    return all.filter(({ type, default: defaultValue }) => (isNonNullType(type) && defaultValue === undefined) || this.#chance(0.35));
   }
 
   /** Generates a literal. Any part of it may be a variable, unless `plain` is set. */
-  #value(input: Pick<Input, 'type' | 'defaultValue'>, plain = false): string {
+  #value(input: Pick<Input, 'type' | 'default'>, plain = false): string {
     if (!plain && this.#chance(0.4)) return this.#variable(input);
     const { type } = input;
     const inner = getNullableType(type);
     if (inner === type && this.#chance(0.1)) return 'null';
-    if (isListType(inner)) return `[${this.#some(() => this.#value({ type: inner.ofType, defaultValue: undefined }, plain)).join(' ')}]`;
+    if (isListType(inner)) return `[${this.#some(() => this.#value({ type: inner.ofType, default: undefined }, plain)).join(' ')}]`;
     if (isInputObjectType(inner)) return `{ ${this.#arguments(Object.values(inner.getFields()), plain)} }`;
     return isEnumType(inner) ? String(this.#scalar(inner)) : JSON.stringify(this.#scalar(inner));
   }
 
-  #variable({ type, defaultValue }: Pick<Input, 'type' | 'defaultValue'>): string {
+  #variable({ type, default: defaultValue }: Pick<Input, 'type' | 'default'>): string {
     const name = `v${(this.#names += 1)}`;
     const hasDefault = this.#chance(0.3);
     // If there is a default, a nullable variable may be used in a non-null position.
     const own = isNonNullType(type) && (hasDefault || defaultValue !== undefined) && this.#chance(0.5) ? type.ofType : type;
-    const fallback = hasDefault ? ` = ${this.#value({ type: own, defaultValue: undefined }, true)}` : '';
+    const fallback = hasDefault ? ` = ${this.#value({ type: own, default: undefined }, true)}` : '';
     this.variables.push({ name, type: own, text: `$${name}: ${String(own)}${fallback}` });
     return `$${name}`;
   }

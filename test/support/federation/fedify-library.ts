@@ -7,7 +7,7 @@ export type FedifyObject = any;
 const entry = new URL('../../../node_modules/.cache/fedify/index.mjs', import.meta.url);
 
 export const isFedifyMissing = !existsSync(entry);
-export const fedifySkipNote = 'Fedify is not installed. "npx tsx scripts/fedify.ts" installs it.';
+export const fedifySkipNote = 'Fedify is not installed. "node scripts/fedify.ts" installs it.';
 
 /** The packages `@fedify/fedify`, `@fedify/vocab` and `@fedify/vocab-runtime`. They are undefined if `isFedifyMissing`. */
 export const { fedify, vocab, runtime }: FedifyObject = isFedifyMissing ? {} : await import(entry.href);

@@ -21,7 +21,7 @@ interface Receiver {
 
 export function generateKeys() {
   const { privateKey, publicKey } = generateKeyPairSync('rsa', { modulusLength: 2_048 });
-  return { privateKey, pem: publicKey.export({ type: 'spki', format: 'pem' }).toString() };
+  return { privateKey, pem: publicKey.export({ type: 'spki', format: 'pem' }) };
 }
 
 /** Generating a key for each user would be slow. */

@@ -84,7 +84,7 @@ describe('the embedded PostgreSQL', () => {
       await server.stop();`;
     const file = join(directory, 'start.mts');
     await writeFile(file, script);
-    const child = spawn(process.execPath, ['--import', 'tsx', file], {
+    const child = spawn(process.execPath, [file], {
       env: { PATH: process.env['PATH'], LC_ALL: 'xx_YY', LANG: 'C', PGDATA: '/nowhere' },
       stdio: 'inherit',
     });
@@ -103,7 +103,7 @@ describe('the embedded PostgreSQL', () => {
     await database.query({ text: 'create table kept (x int)' });
     await database.close();
     await left.stop();
-    const child = spawn(process.execPath, ['--import', 'tsx', '-e', orphanScript(directory)], { stdio: ['ignore', 'pipe', 'inherit'] });
+    const child = spawn(process.execPath, ['-e', orphanScript(directory)], { stdio: ['ignore', 'pipe', 'inherit'] });
     const pid = Number(await new Promise<string>((resolve) => child.stdout.once('data', (chunk: Buffer) => resolve(chunk.toString()))));
     child.kill('SIGKILL');
     await new Promise((resolve) => child.once('exit', resolve));
@@ -118,7 +118,7 @@ describe('the embedded PostgreSQL', () => {
     const [command, ...args] = inContainer();
     if (command === undefined) return skip('this system does not permit unshare');
     const directory = await initializedDirectory();
-    const container = spawn(command, [...args, process.execPath, '--import', 'tsx', '-e', orphanScript(directory)], {
+    const container = spawn(command, [...args, process.execPath, '-e', orphanScript(directory)], {
       stdio: ['ignore', 'pipe', 'inherit'],
     });
     onTestFinished(() => void container.kill('SIGKILL'));

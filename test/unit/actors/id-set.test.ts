@@ -9,8 +9,8 @@ const id = fc.oneof(
 );
 const step = fc.record({ do: fc.constantFrom('add', 'add', 'delete' as const), id });
 
-test('behaves like a Set for any sequence of additions and deletions', () => {
-  fc.assert(
+test('behaves like a Set for any sequence of additions and deletions', async () => {
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 200 }), id, (steps, other) => {
       const packed = new IdSet();
       const plain = new Set<string>();
@@ -42,8 +42,8 @@ test('retains the remaining ids when it shrinks after deletions', () => {
   expect(ids.every((each) => packed.has(each))).toBe(true);
 });
 
-test('can be restored from its packed form and modified', () => {
-  fc.assert(
+test('can be restored from its packed form and modified', async () => {
+  await fc.assert(
     fc.property(fc.uniqueArray(id, { maxLength: 50 }), id, (ids, next) => {
       const whole = new IdSet();
       for (const each of ids) whole.add(each);

@@ -6,8 +6,8 @@ import { pendingCommands } from '../../../src/actors/runtime/pending-command.ts'
 import type { CommandId } from '../../../src/events/ids.ts';
 import { ann, bob, registerAnn } from '../../support/given.ts';
 
-test('a mailbox is a bounded queue', () => {
-  fc.assert(
+test('a mailbox is a bounded queue', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.boolean(), { maxLength: 500, size: 'max' }), fc.integer({ min: 1, max: 100 }), (steps, sizeMax) => {
       const mailbox = new Mailbox<{ n: number }>();
       const plain: { n: number }[] = [];

@@ -9,8 +9,8 @@ test('assigns no shards without nodes', () => {
   expect(placeShards([])).toEqual([]);
 });
 
-test('assigns each shard one owner, regardless of node order', () => {
-  fc.assert(
+test('assigns each shard one owner, regardless of node order', async () => {
+  await fc.assert(
     fc.property(nodeIds, fc.nat(), (ids, turn) => {
       const owners = placeShards(ids);
       expect(owners).toHaveLength(shardCount);
@@ -21,8 +21,8 @@ test('assigns each shard one owner, regardless of node order', () => {
   );
 });
 
-test('moves only the shards of the node that joins or leaves', () => {
-  fc.assert(
+test('moves only the shards of the node that joins or leaves', async () => {
+  await fc.assert(
     fc.property(nodeIds, fc.nat(), (ids, which) => {
       const one = ids[which % ids.length]!;
       const without = placeShards(ids.filter((id) => id !== one));
@@ -32,8 +32,8 @@ test('moves only the shards of the node that joins or leaves', () => {
   );
 });
 
-test('gives each node between about a third of the mean and twice the mean', () => {
-  fc.assert(
+test('gives each node between about a third of the mean and twice the mean', async () => {
+  await fc.assert(
     fc.property(nodeIds, (ids) => {
       const mean = shardCount / ids.length;
       for (const id of ids) {

@@ -39,9 +39,9 @@ test('evicts the oldest commands at the maximum', () => {
   expect(commands.findCommits(80)).toEqual([80]);
 });
 
-test('agrees with a plain list, with and without an index', () => {
+test('agrees with a plain list, with and without an index', async () => {
   const step = fc.record({ hash: fc.nat(30), pauseMs: fc.constantFrom(0, 1, 500, 5_000, -30_000) });
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(step, { minLength: 1, maxLength: 1_500, size: 'max' }),
       fc.constantFrom(3, 200, 900),

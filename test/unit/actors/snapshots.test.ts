@@ -76,7 +76,7 @@ function cutAfter(log: EventLog, commits: number): EventLog {
 
 test('recovering from a snapshot and later events gives the same state as a full replay', async () => {
   await fc.assert(
-    fc.asyncProperty(history, fc.nat(), async (commits, where) => {
+    fc.property(history, fc.nat(), async (commits, where) => {
       const log = await logOf(commits);
       const early = cutAfter(log, 1 + (where % (commits.length + 1)));
       const snapshots = createMemorySnapshots();

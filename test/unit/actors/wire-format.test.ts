@@ -136,8 +136,8 @@ describe('parsing an envelope', () => {
     expect(read(corrupt(envelope({ type: 'FollowUser', followeeId: bob })))).toBe('malformed');
   });
 
-  test('never throws', () => {
-    fc.assert(fc.property(fc.anything(), (body) => void read(body)));
+  test('never throws', async () => {
+    await fc.assert(fc.property(fc.anything(), (body) => void read(body)));
   });
 
   test('drops unknown fields', () => {

@@ -62,7 +62,7 @@ describe('the control socket', () => {
       if (process.getuid() === 0) process.setuid(65534);
       await requestOperation(${JSON.stringify(path)}, { job: 'status', arguments: {} }, { signal: new AbortController().signal, report: () => undefined })
         .then(() => console.log('answered'), (error) => console.log(error.code, error.message));`;
-    const { stdout } = await run(process.execPath, ['--import', 'tsx', '--input-type=module', '--eval', source]);
+    const { stdout } = await run(process.execPath, ['--input-type=module', '--eval', source]);
     expect(stdout).toMatch(/^FORBIDDEN permission denied for .*control\.sock: run the command as the user that runs Starling/);
   });
 

@@ -194,7 +194,7 @@ describe('the directory lock', () => {
       try { await lockDirectory(${JSON.stringify(path)}); console.log('held'); } catch (error) { console.log(error.code); }
       setTimeout(() => {}, 60_000);
     `;
-    const [command, ...args] = [...inContainer(), process.execPath, '--import', 'tsx', '--input-type=module', '-e', script];
+    const [command, ...args] = [...inContainer(), process.execPath, '--input-type=module', '-e', script];
     const children = Array.from({ length: 4 }, () => spawn(command, args, { stdio: ['ignore', 'pipe', 'inherit'] }));
     try {
       const outputs = await Promise.all(children.map(async (child) => String((await once(child.stdout, 'data'))[0]).trim()));

@@ -128,10 +128,10 @@ describe('readLines', () => {
 });
 
 describe('deriving ids and authors from imported content', () => {
-  it('produces valid, deterministic ids', () => {
+  it('produces valid, deterministic ids', async () => {
     const namespace = 'b34a9a4f-08a0-4a37-8d4f-8a3c1b1f6f01';
     const importedCommandId = createCommandIds(namespace);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string({ unit: 'grapheme' }), fc.nat(), (text, number) => {
         const post = importedPostId(`u${number}`, createFingerprinter()(text));
         expect(parsePostId(post)).toBe(post);

@@ -44,7 +44,7 @@ async function turn(): Promise<void> {
 describe('forEachInLanes', () => {
   it('processes every item once, in ordered batches per user, within the concurrency limits', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.array(fc.constantFrom('a', 'b', 'c', 'd', 'e'), { maxLength: 300 }),
         fc.record({
           batchSizeMax: fc.integer({ min: 1, max: 4 }),

@@ -16,7 +16,7 @@ const notes = fc.uniqueArray(fc.tuple(fc.constantFrom('a', 'a b', 'ab', 'é'), f
 test.each(['on disk', 'without a disk'])('sorts records by subject and order across several merges %s', async (where) => {
   const [folder, onFull] = [await tempDir('sorted'), vi.fn<() => void>()];
   const spill = createSpill([`${folder}/missing`, ...(where === 'on disk' ? [folder] : [])], onFull);
-  const property = fc.asyncProperty(notes, async (given) => {
+  const property = fc.property(notes, async (given) => {
     const sorter = createSorter<string>({ ...quiet, spill, sizes: { recordsPerRun: 4, runsPerMerge: 3 } });
     for (const note of given) sorter.add(...note);
     const groups: unknown[][] = [];

@@ -1063,16 +1063,16 @@ describe('the codec', () => {
     expect(encodeCommit(commit, eventTypes, 16).subarray(16).toString()).toBe(json);
   });
 
-  it('round-trips any commit', () => {
-    fc.assert(
+  it('round-trips any commit', async () => {
+    await fc.assert(
       fc.property(commits(), (commit) => {
         expect(decodeCommit(encodeCommit(commit, eventTypes), commit.commit, eventTypes)).toEqual(commit);
       }),
     );
   });
 
-  it('rejects a truncated commit', () => {
-    fc.assert(
+  it('rejects a truncated commit', async () => {
+    await fc.assert(
       fc.property(commits(), fc.double({ min: 0, max: 0.999, noNaN: true }), (commit, part) => {
         const bytes = encodeCommit(commit, eventTypes);
         expect(() => decodeCommit(bytes.subarray(0, Math.floor(bytes.length * part)), commit.commit, eventTypes)).toThrow(LogCorrupt);

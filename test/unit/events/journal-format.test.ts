@@ -21,8 +21,8 @@ function framesOf(stored: readonly (readonly Uint8Array[])[], first = 1, id = lo
 const plain = (stored: readonly Uint8Array[]) => stored.map((bytes) => [...bytes]);
 
 describe('journal frames', () => {
-  it('round-trip when they overwrite older frames', () => {
-    fc.assert(
+  it('round-trip when they overwrite older frames', async () => {
+    await fc.assert(
       fc.property(groups, groups, fc.integer({ min: 1, max: 2 ** 40 }), (older, newer, first) => {
         const before = framesOf(older, first);
         const count = older.reduce((sum, { length }) => sum + length, 0);
@@ -38,8 +38,8 @@ describe('journal frames', () => {
     );
   });
 
-  it('are read up to the first corrupt one', () => {
-    fc.assert(
+  it('are read up to the first corrupt one', async () => {
+    await fc.assert(
       fc.property(groups, fc.nat(), fc.integer({ min: 1, max: 255 }), (stored, place, change) => {
         const frames = framesOf(stored);
         const last = frames.at(-1)!;

@@ -20,8 +20,8 @@ const positions: fc.Arbitrary<Position> = fc.record({
 const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
 
 describe('a position', () => {
-  it('round-trips through its opaque form', () => {
-    fc.assert(fc.property(positions, (position) => void expect(parsePosition(formatPosition(position))).toEqual(position)));
+  it('round-trips through its opaque form', async () => {
+    await fc.assert(fc.property(positions, (position) => void expect(parsePosition(formatPosition(position))).toEqual(position)));
   });
 
   it('has a stable opaque form', () => {
@@ -29,8 +29,8 @@ describe('a position', () => {
     expect(formatPosition({ logId, commit: 123_456_789, index: 42 })).toBe('AQEjRWeJq0zejwEjRWeJq80AAAAAB1vNFQAqp4CHiQ');
   });
 
-  it('is rejected if any character is changed', () => {
-    fc.assert(
+  it('is rejected if any character is changed', async () => {
+    await fc.assert(
       fc.property(positions, fc.nat(41), fc.nat(62), (position, at, other) => {
         const text = formatPosition(position);
         const letters = alphabet.replace(text[at] as string, '');
@@ -39,15 +39,15 @@ describe('a position', () => {
     );
   });
 
-  it('is rejected if it is truncated, extended or arbitrary text', () => {
-    fc.assert(
+  it('is rejected if it is truncated, extended or arbitrary text', async () => {
+    await fc.assert(
       fc.property(positions, fc.nat(41), (position, length) => {
         const text = formatPosition(position);
         expect(parsePosition(text.slice(0, length))).toBeUndefined();
         expect(parsePosition(`${text}A`)).toBeUndefined();
       }),
     );
-    fc.assert(fc.property(fc.string(), (text) => void expect(parsePosition(text)).toBeUndefined()));
+    await fc.assert(fc.property(fc.string(), (text) => void expect(parsePosition(text)).toBeUndefined()));
     expect(parsePosition('A'.repeat(42))).toBeUndefined();
   });
 
@@ -58,8 +58,8 @@ describe('a position', () => {
     expect(parsePosition(formatPosition({ ...position, commit: 2 ** 53 }))).toBeUndefined();
   });
 
-  it('round-trips through its SQL value, as a bigint or a string', () => {
-    fc.assert(
+  it('round-trips through its SQL value, as a bigint or a string', async () => {
+    await fc.assert(
       fc.property(positions, (position) => {
         const place = packPosition(position);
         expect(unpackPosition(position.logId, place)).toEqual(position);
@@ -69,8 +69,8 @@ describe('a position', () => {
     );
   });
 
-  it('sorts in the same order as its SQL value', () => {
-    fc.assert(
+  it('sorts in the same order as its SQL value', async () => {
+    await fc.assert(
       fc.property(positions, positions, (a, b) => {
         const [placeA, placeB] = [packPosition(a), packPosition(b)];
         expect(Math.sign(comparePositions(a, b))).toBe(placeA < placeB ? -1 : Number(placeA > placeB));

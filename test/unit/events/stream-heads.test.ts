@@ -71,9 +71,9 @@ describe('stream heads', () => {
     expect(heads.slice(1)).toEqual({ heads: [['one', headOf(unindexedCommitsMax)]], indexed: unindexedCommitsMax });
   });
 
-  it('are always correct, and can be rebuilt after a crash from the unindexed commits', () => {
+  it('are always correct, and can be rebuilt after a crash from the unindexed commits', async () => {
     const step = fc.record({ stream: fc.nat(9_000), lost: fc.boolean(), crash: fc.nat(2_000).map((n) => n === 0) });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { minLength: 12_000, maxLength: 20_000 }), (steps) => {
         const table = createTable();
         let heads = table.open();

@@ -63,7 +63,7 @@ test('a GET may be signed with or without its query', () => {
 
 test('a short RSA key is refused', () => {
   const weak = generateKeyPairSync('rsa', { modulusLength: 1_024 }).publicKey;
-  expect(importKey(weak.export({ type: 'spki', format: 'pem' }).toString())).toBeUndefined();
+  expect(importKey(weak.export({ type: 'spki', format: 'pem' }))).toBeUndefined();
 });
 
 test.for(['GoToSocial', 'snac2', 'Fedify', 'NodeBB'])('recorded requests of %s verify', (name) => {

@@ -21,9 +21,9 @@ test.each([
   ).toBe(expected);
 });
 
-test("no 20 consecutive posts have too many of one author, each author's stay in order, and only posts without room are dropped", () => {
+test("no 20 consecutive posts have too many of one author, each author's stay in order, and only posts without room are dropped", async () => {
   const authors = fc.string({ unit: fc.constantFrom(...'aaaaaabbbcdefghijk'.split('')), maxLength: 200, size: 'max' });
-  fc.assert(
+  await fc.assert(
     fc.property(authors, fc.integer({ min: 1, max: 25 }), (ranked, postsMax) => {
       const result = spread(ranked, postsMax);
       const ranksOf = (author: string, posts = result) => posts.filter(({ authorId }) => authorId === author).map(({ rank }) => rank);

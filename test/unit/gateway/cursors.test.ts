@@ -19,8 +19,8 @@ const codeOf = (work: () => unknown) => {
 };
 
 describe('a cursor', () => {
-  test('round-trips its position', () => {
-    fc.assert(
+  test('round-trips its position', async () => {
+    await fc.assert(
       fc.property(fc.nat(2 ** 31 - 1), fc.nat(1023), fc.uuid(), (commit, index, entry) => {
         const encoded = formatCursor('public', { logId, commit, index }, entry);
         expect(parseCursor('public', encoded, logId)).toEqual({ logId, commit, index });
@@ -45,9 +45,9 @@ describe('a cursor', () => {
     expect(codeOf(() => parseCursor('home', cursor, otherLog))).toBe('CURSOR_INVALID');
   });
 
-  test('is rejected if any character is changed', () => {
+  test('is rejected if any character is changed', async () => {
     const letters = [...'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_'];
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(cursor.length - 1), fc.constantFrom(...letters), (at, letter) => {
         fc.pre(cursor[at] !== letter);
         expect(codeOf(() => parseCursor('home', cursor.slice(0, at) + letter + cursor.slice(at + 1), logId))).toBe('CURSOR_INVALID');

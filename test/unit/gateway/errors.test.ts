@@ -1,4 +1,4 @@
-import { GraphQLError, buildSchema, executeSync, parse } from 'graphql';
+import { GraphQLError, buildSchema, executeSync, parse, validate } from 'graphql';
 import { describe, expect, test } from 'vitest';
 import { createErrorMask } from '../../../src/gateway/error-mask.ts';
 import { apiError } from '../../../src/gateway/errors.ts';
@@ -74,8 +74,8 @@ describe('the error mask', () => {
       const prepared = prepareDocument(createSchema(networkApi), source);
       return 'errors' in prepared ? prepared.errors.map((error) => mask(error)) : [];
     };
-    expect(errorsOf(`{ viewer { ${'id '.repeat(700)} } }`)).toEqual([]);
-    const [{ message, extensions } = { message: '' }] = errorsOf(`{ viewer { ${'id '.repeat(750)} } }`);
+    expect(errorsOf(`{ ${'viewer { id } '.repeat(240)} }`)).toEqual([]);
+    const { message, extensions } = mask(validate(createSchema(networkApi), parse(`{ ${'viewer { id } '.repeat(700)} }`))[0]);
     expect([message, extensions?.code]).toEqual([expect.stringMatching(/exceeds the cost limit of 500000/), 'QUERY_TOO_COMPLEX']);
     const endless = '{ __schema { types { fields { type { fields { type { fields { type { fields { name } } } } } } } } } }';
     expect(errorsOf(endless)[0]?.extensions?.code).toBe('QUERY_TOO_COMPLEX');

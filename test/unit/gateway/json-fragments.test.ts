@@ -20,7 +20,7 @@ function start(notes: readonly object[], bytesMax?: number) {
     expect(toBuffer(json!)).toEqual(Buffer.from(JSON.stringify(plain.data)));
     expect(new Set(errors?.map((error) => error.toJSON()))).toEqual(new Set(plain.errors?.map((error) => error.toJSON())));
   };
-  return { execute, compare, serialize: vi.spyOn(schema.getType('DateTime') as GraphQLScalarType, 'serialize') };
+  return { execute, compare, serialize: vi.spyOn(schema.getType('DateTime') as GraphQLScalarType, 'coerceOutputValue') };
 }
 
 test('serializes a JSON fragment only once, unless it is evicted from the cache', async () => {
@@ -65,7 +65,7 @@ test('a template follows every change of its object, and is not shared with othe
     { requiredKeys: [] },
   );
   await fc.assert(
-    fc.asyncProperty(fc.array(changes), async (all) => {
+    fc.property(fc.array(changes), async (all) => {
       const execute = compile(schema, query);
       for (const change of all) {
         Object.assign(note, change);

@@ -250,6 +250,7 @@ test('every field that depends on the viewer is marked by its name or by @perVie
     'ThreadActivity.replyCount',
     'ThreadActivity.unreadReplyIds',
     'ThreadChange.line',
+    'ThreadLine.removedPost',
     'ThreadLine.viewerMayHide',
     'ThreadLine.viewerMayUnhide',
     'ThroughputSample.byType',

@@ -12,9 +12,9 @@ test('keeps an entry that is being read, while others come and go', () => {
   expect([cache.get(1), cache.get(99)]).toEqual([undefined, 'cold']);
 });
 
-test('stays within its size, and never returns a replaced value', () => {
+test('stays within its size, and never returns a replaced value', async () => {
   const writes = fc.array(fc.tuple(fc.nat(9), fc.integer({ min: 1, max: 120 })), { maxLength: 50 });
-  fc.assert(
+  await fc.assert(
     fc.property(writes, (all) => {
       const cache = new SecondChanceCache<number, number>(100);
       for (const [key, size] of all) {

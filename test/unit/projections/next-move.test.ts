@@ -37,8 +37,8 @@ function settle(start: readonly Placement[]): { placements: readonly Placement[]
 const loadOf = (placements: readonly Placement[], node: string): number =>
   placements.reduce((sum, { holder, weight }) => sum + (holder === node ? weight : 0), 0);
 
-test('moves go only to candidates, never cycle, and end when no projection would have a less loaded node', () => {
-  fc.assert(
+test('moves go only to candidates, never cycle, and end when no projection would have a less loaded node', async () => {
+  await fc.assert(
     fc.property(anyPlacements, (start) => {
       const { placements, moves } = settle(start);
       for (const { projection, to } of moves) expect(start.find((each) => each.projection === projection)!.candidates).toContain(to);
@@ -49,8 +49,8 @@ test('moves go only to candidates, never cycle, and end when no projection would
   );
 });
 
-test('the move does not depend on the order of projections or nodes', () => {
-  fc.assert(
+test('the move does not depend on the order of projections or nodes', async () => {
+  await fc.assert(
     fc.property(anyPlacements, (placements) => {
       const reversed = placements.toReversed().map((each) => ({ ...each, candidates: each.candidates.toReversed() }));
       expect(chooseNextMove(reversed)).toEqual(chooseNextMove(placements));
@@ -58,8 +58,8 @@ test('the move does not depend on the order of projections or nodes', () => {
   );
 });
 
-test.each([2, 3, 4])('with %i nodes, the network projection has a node to itself', (count) => {
-  fc.assert(
+test.each([2, 3, 4])('with %i nodes, the network projection has a node to itself', async (count) => {
+  await fc.assert(
     fc.property(realPlacements(count), (start) => {
       const [network, ...others] = settle(start).placements;
       expect(others.map(({ holder }) => holder)).not.toContain(network!.holder);
@@ -67,8 +67,8 @@ test.each([2, 3, 4])('with %i nodes, the network projection has a node to itself
   );
 });
 
-test.each([1, 2, 3, 4])('a node that joins %i others causes one move, or none if every projection has its own node', (count) => {
-  fc.assert(
+test.each([1, 2, 3, 4])('a node that joins %i others causes one move, or none if every projection has its own node', async (count) => {
+  await fc.assert(
     fc.property(realPlacements(count), (start) => {
       const joined = settle(start).placements.map((each) => ({ ...each, candidates: [...each.candidates, 'new'] }));
       expect(settle(joined).moves.map(({ to }) => to)).toEqual(count < start.length ? ['new'] : []);

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { seededRandom } from '../../../src/platform/random.ts';
-import { graphemesOf } from '../../../src/text/graphemes.ts';
 import { normalize } from '../../../src/text/normalize.ts';
 import { parseUrl } from '../../../src/text/parse-url.ts';
 import { seed } from '../../support/seeds.ts';
@@ -17,15 +16,6 @@ test(`long runs of marks are normalized as Unicode specifies (seed ${seed})`, ()
   for (let round = 0; round < 100; round++) {
     const text = pick([...'aệか한']) + textOf([...common, ...textOf(marks, round)], 200) + textOf(common, 70);
     for (const form of ['NFC', 'NFD', 'NFKC', 'NFKD'] as const) expect(normalize(text, form)).toBe(text.normalize(form));
-  }
-});
-
-test(`graphemes do not depend on where a window ends (seed ${seed})`, () => {
-  const pieces = ['a', '\r', '\n', '👩', '\u200d', '🏽', '🇩', '🇩🇪🇫', 'क्', 'ष', '\u1100', '\u1161', '\u0600', '\u0301'.repeat(90), '\ud83d'];
-  for (let round = 0; round < 40; round++) {
-    const text = textOf(pieces, 300) + '\u0301'.repeat(round * 20) + textOf(pieces, round);
-    const expected = [...new Intl.Segmenter('und').segment(text)].map(({ segment, index }) => ({ segment, index }));
-    expect([...graphemesOf(text)]).toEqual(expected);
   }
 });
 

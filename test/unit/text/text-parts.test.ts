@@ -97,7 +97,7 @@ test.for([
   expect(textParts(text)).toEqual([{ type: 'text', text }]);
 });
 
-test('preserves all text, and creates only HTTP and HTTPS links', () => {
+test('preserves all text, and creates only HTTP and HTTPS links', async () => {
   const fragment = fc.constantFrom(
     ...[
       'https://',
@@ -123,7 +123,7 @@ test('preserves all text, and creates only HTTP and HTTPS links', () => {
       '=',
     ],
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fragment, { maxLength: 12 }), (fragments) => {
       const text = fragments.join('');
       const parts = textParts(text);

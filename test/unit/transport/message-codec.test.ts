@@ -2,18 +2,18 @@ import { fc } from '../../support/fast-check.ts';
 import { expect, it } from 'vitest';
 import { decodeMessage, encodeMessage } from '../../../src/transport/message-codec.ts';
 
-it('round-trips any message', () => {
+it('round-trips any message', async () => {
   // Normalize negative zero, which JSON does not preserve.
   const body = fc.jsonValue().map((value) => JSON.parse(JSON.stringify(value)) as unknown);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string(), fc.integer({ min: 1 }), body, (type, format, value) => {
       expect(decodeMessage(encodeMessage({ type, format, body: value }))).toEqual({ type, format, body: value });
     }),
   );
 });
 
-it('decodes arbitrary bytes to either a valid message or undefined', () => {
-  fc.assert(
+it('decodes arbitrary bytes to either a valid message or undefined', async () => {
+  await fc.assert(
     fc.property(
       fc.oneof(
         fc.uint8Array(),

@@ -1,6 +1,7 @@
 import type { GraphQLResolveInfo } from 'graphql';
 import type { Context as ExtensionContext, Resolver } from '../../../../bin/extension.d.ts';
 import { limits } from '../../../config/limits.ts';
+import { defaultPageSize } from '../../../gateway/graphql/list-size.ts';
 import { badUserInput } from '../../../gateway/errors.ts';
 import type { Resolvers } from '../../../gateway/graphql/schema.ts';
 import { callExtension } from '../../../network/extension/context/call.ts';
@@ -73,7 +74,7 @@ function toParent(request: ExtensionRequest, type: string, source: unknown): unk
 function toOwnArguments({ atLeast: _atLeast, ...args }: Arguments, { parentType, fieldName }: GraphQLResolveInfo): Arguments {
   const declared = parentType.getFields()[fieldName]!.args.find(({ name, type }) => name === 'first' && /^Int!?$/.test(String(type)));
   if (declared === undefined) return args;
-  const first = (args['first'] ?? declared.defaultValue ?? limits.pageSizeDefault) as number;
+  const first = (args['first'] ?? defaultPageSize(declared)) as number;
   if (first < 0 || first > limits.pageSizeMax) throw badUserInput(`"first" must be from 0 to ${limits.pageSizeMax}, not ${first}.`);
   return { ...args, first };
 }

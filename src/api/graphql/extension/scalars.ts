@@ -6,7 +6,7 @@ export function toLeaf(type: GraphQLLeafType, value: unknown): unknown {
   try {
     const converted = convert(type.name, value);
     // A failure in the executor would not be attributed to the extension, and its message would put the value into the log.
-    if (converted !== undefined) type.serialize(converted);
+    if (converted !== undefined) type.coerceOutputValue(converted);
     return converted;
   } catch {
     return undefined;

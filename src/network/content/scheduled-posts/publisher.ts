@@ -1,6 +1,5 @@
 import type { UserId } from '../../../events/ids.ts';
 import { hasCode } from '../../../gateway/errors.ts';
-import { groupBy } from '../../../platform/group-by.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';
 import { waitForAtLeast, waitForLogTail } from '../../model/read-your-writes.ts';
 import { selectUpcoming, selectById, type ScheduledPost } from './queries.ts';
@@ -28,7 +27,7 @@ export class Publisher {
     if (upcoming[0] === undefined) return intervalMs;
     const due = upcoming.filter(({ scheduledAt }) => scheduledAt <= now);
     if (due.length === 0) return upcoming[0].scheduledAt - now;
-    const byAuthor = groupBy(due, ({ authorId }) => authorId);
+    const byAuthor = Map.groupBy(due, ({ authorId }) => authorId);
     await Promise.all([...byAuthor].map(([author, posts]) => this.#publishInOrder(author, posts, now, signal)));
     // The next round would otherwise read the same rows.
     await waitForLogTail(this.#services);

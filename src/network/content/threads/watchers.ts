@@ -99,7 +99,7 @@ export class ThreadWatchers {
     return new Map([...threadIds].map((id) => [id, streamsOf(id).filter(isRecipient)]));
   }
 
-  #streamsToReload({ event, user }: FeedEvent): ReadonlySet<Stream> {
+  #streamsToReload({ event, user }: FeedEvent): Iterable<Stream> {
     if (changesAccount(event)) return this.#all;
     // A muted user must not notice the mute.
     if (event.type === 'UserBlocked' || event.type === 'UserUnblocked')

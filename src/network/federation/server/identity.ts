@@ -46,6 +46,6 @@ export function openServerKey(siteKey: SiteKey, { sealedKey }: ServerKeyCreated)
 
 export async function createServerKey(siteKey: SiteKey, origin: string): Promise<ServerKeyCreated> {
   const { privateKey } = await promisify(generateKeyPair)('rsa', { modulusLength: 2_048 });
-  const sealedKey = siteKey.seal(purpose, privateKey.export({ type: 'pkcs8', format: 'pem' }).toString());
+  const sealedKey = siteKey.seal(purpose, privateKey.export({ type: 'pkcs8', format: 'pem' }));
   return { type: 'ServerKeyCreated', origin, sealedKey };
 }

@@ -1,3 +1,4 @@
+import type { SetView } from '../../../platform/collections/large-collections.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { ReplyPolicy } from '../lists/events.ts';
 import type { Entry } from './entry.ts';
@@ -12,7 +13,7 @@ export interface TimelineView extends Viewer {
   /** The users whose entries the timeline shows. For a home timeline, they are the viewer and the viewer's followees. */
   readonly owners: Pick<ReadonlySet<UserId>, 'has'>;
   /** The users whose reposts the viewer hides, and the channels whose posts they hide. */
-  readonly hiddenRepostersAndChannels?: ReadonlySet<UserId>;
+  readonly hiddenRepostersAndChannels?: SetView<UserId>;
   /** As in `HomeFilter`. */
   readonly channelReplies?: boolean | undefined;
   /** Set only for list timelines. */
@@ -31,7 +32,7 @@ export function showsInHome(view: TimelineView, entry: Entry, authorState: Accou
 }
 
 /** Whether one of the followed hashtags adds the entry to the home timeline. */
-export function showsByFollowedTag(viewer: Viewer, entry: Entry, authorState: AccountState, tags: ReadonlySet<string>): boolean {
+export function showsByFollowedTag(viewer: Viewer, entry: Entry, authorState: AccountState, tags: SetView<string>): boolean {
   return entry.repost === null && entry.tagKeys.some((key) => tags.has(key)) && isListedFor(viewer, entry, authorState);
 }
 

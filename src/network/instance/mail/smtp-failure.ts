@@ -62,5 +62,5 @@ function withoutAddresses(text: string): string {
 }
 
 function withoutWord(text: string, word: string): string {
-  return text.replace(new RegExp(`(?<![\\w.])${word.replace(/\W/g, '\\$&')}(?!\\.?\\w)`, 'gi'), '…');
+  return text.replace(new RegExp(`(?<![\\w.])${RegExp.escape(word)}(?!\\.?\\w)`, 'gi'), '…');
 }

@@ -3,10 +3,10 @@ import { outboundStream } from './events.ts';
 import { SiteSetting } from '../../model/settings/site-setting.ts';
 
 /** Why delivery is blocked, or false. */
-export const outboundBlock = new SiteSetting({
+export const outboundBlock = new SiteSetting<'recovered' | 'moved' | false>({
   stream: outboundStream,
   events: ['OutboundBlocked', 'SiteMovedAway', 'OutboundAllowed'],
-  initial: false as 'recovered' | 'moved' | false,
+  initial: false,
   fromLast: ({ type }) => type !== 'OutboundAllowed' && (type === 'SiteMovedAway' ? 'moved' : 'recovered'),
 });
 

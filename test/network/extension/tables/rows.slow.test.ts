@@ -166,7 +166,7 @@ test('rows depend neither on batch boundaries nor on content that "log copy --fo
     plain: { from: 'posts', columns: { text: 'text' }, map: ({ text, data }) => (data ? null : { text }) },
   };
   const anySteps = fc.array(anyStep, { minLength: 80, maxLength: 120 });
-  const property = fc.asyncProperty(anySteps, fc.array(fc.integer({ min: 1, max: 12 }), { minLength: 1 }), async (steps, batchSizes) => {
+  const property = fc.property(anySteps, fc.array(fc.integer({ min: 1, max: 12 }), { minLength: 1 }), async (steps, batchSizes) => {
     const log = await writeSteps(steps);
     async function build(source: typeof log, sizes: readonly number[]) {
       await dropExtensionTables(database);

@@ -38,7 +38,7 @@ test.each([
 
 test('pagination in either direction returns each unmuted post once, however long the runs of muted posts are', async () => {
   const runs = fc.array(fc.constantFrom(0, 0, 1, 25, 1_100), { maxLength: 6 });
-  const property = fc.asyncProperty(runs, fc.integer({ min: 1, max: 4 }), fc.boolean(), async (lengths, count, forwards) => {
+  const property = fc.property(runs, fc.integer({ min: 1, max: 4 }), fc.boolean(), async (lengths, count, forwards) => {
     const texts = lengths.flatMap((length) => [...Array<string>(length).fill('muted'), 'wanted']);
     const all = texts
       .map((text, commit) => ({ cursor: `${commit}`, node: { id: commit, text, author: {}, position: { commit } } }))

@@ -62,7 +62,7 @@ test('the rows and the total do not depend on batch boundaries or repeated batch
   const collidingSecond = fc.tuple(fc.nat(2), fc.nat(2)).map(([lap, slot]) => lap * secondSlots + slot);
   const timestamps = fc.array(collidingSecond, { minLength: 5, maxLength: 25 });
   await fc.assert(
-    fc.asyncProperty(timestamps, fc.integer({ min: 1, max: 6 }), fc.nat(4), async (seconds, batchSize, overlap) => {
+    fc.property(timestamps, fc.integer({ min: 1, max: 6 }), fc.nat(4), async (seconds, batchSize, overlap) => {
       const commits = await writePosts(seconds);
       expect(await project(database, commits, batchSize, overlap)).toEqual(await project(database, commits, commits.length));
       expect(await readRun(database)).toMatchObject({ amount: seconds.length });

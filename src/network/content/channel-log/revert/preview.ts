@@ -1,6 +1,5 @@
 import { limits } from '../../../../config/limits.ts';
 import type { UserId } from '../../../../events/ids.ts';
-import { groupBy } from '../../../../platform/group-by.ts';
 import type { NetworkServices } from '../../../model/context.ts';
 import { actionOf } from '../entry.ts';
 import type { Subject, SubjectKind } from '../events.ts';
@@ -43,7 +42,7 @@ export async function previewRevert(services: NetworkServices, planned: PlannedR
     changes.push(...steps.flatMap((step, index) => toChange(kind, step, prepared[index])));
     cursor = { kind, targetId: targetIds.at(-1)! };
   }
-  const groups = [...groupBy(changes, ({ action }) => action)].map(([, alike]): PlannedChanges => ({
+  const groups = [...Map.groupBy(changes, ({ action }) => action)].map(([, alike]): PlannedChanges => ({
     action: alike[0]!.action,
     count: alike.length,
     userIds: [...new Set(alike.flatMap(({ userId }) => userId ?? []))].slice(0, limits.revertPreviewUsersMax),

@@ -1,6 +1,5 @@
 import { limits } from '../../../../config/limits.ts';
 import type { UserId } from '../../../../events/ids.ts';
-import { groupBy } from '../../../../platform/group-by.ts';
 import { plainArray, type Queryable } from '../../../../projections/postgres/database.ts';
 import { live } from '../../../model/sql/live-schema.ts';
 import { isInactive } from '../../../visibility/accounts-sql.ts';
@@ -80,5 +79,5 @@ export async function readHistories(db: Queryable, channelId: UserId, { kind, ta
       order by place`,
     values: [channelId, kind, plainArray(targetIds)],
   });
-  return groupBy(found, ({ targetId }) => targetId);
+  return Map.groupBy(found, ({ targetId }) => targetId);
 }

@@ -2,7 +2,6 @@ import type { Command } from '../../../../actors/decider.ts';
 import { isStreamDamaged } from '../../../../actors/messages.ts';
 import type { CommandId, UserId } from '../../../../events/ids.ts';
 import { toCommandResult } from '../../../../gateway/send-command.ts';
-import { groupBy } from '../../../../platform/group-by.ts';
 import type { NetworkServices } from '../../../model/context.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import type { RevertResult, SubjectKind } from '../events.ts';
@@ -67,7 +66,7 @@ async function revertBatch(services: NetworkServices, revert: Revert, batch: Bat
   const requests = [...byTarget].flatMap(([id, step]) =>
     typeof step === 'string' ? [] : { ...step, commandId: `${revert.id}-${batch.kind}-${id}` as CommandId },
   );
-  await Promise.all([...groupBy(requests, ({ to }) => to)].map(([to, own]) => sendSteps(services, to, own)));
+  await Promise.all([...Map.groupBy(requests, ({ to }) => to)].map(([to, own]) => sendSteps(services, to, own)));
   await waitForLogTail(services);
   if (batch.kind === 'ROLE') await readmit(services, revert.channelId, batch.targetIds);
   return (await plan()).map((left) => {

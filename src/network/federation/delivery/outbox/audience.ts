@@ -5,7 +5,6 @@ import { isInactive } from '../../../visibility/accounts-sql.ts';
 import { canViewPost } from '../../../visibility/sql.ts';
 import type { FederatingServices } from '../../server/services.ts';
 import type { UserId } from '../../../../events/ids.ts';
-import { groupBy } from '../../../../platform/group-by.ts';
 import { endFollowsIfShutOut } from './suspended-followers.ts';
 import { hasCollected } from './checkpoint.ts';
 import { blocksHost, excludesAccount } from '../../../graph/domain-blocks/queries.ts';
@@ -43,7 +42,7 @@ export async function watchFormerFollowers(
       where followee = $1 and ((not is_suspended_at_home and ${isInactive('follows.follower')}) or ${excludesAccount('$1::uuid', 'follows.follower')})`,
     values: [author],
   });
-  const [byHost, isCollected] = [groupBy(shutOut, ({ server }) => server), await waitForCollector(services)];
+  const [byHost, isCollected] = [Map.groupBy(shutOut, ({ server }) => server), await waitForCollector(services)];
   return async (db, host) => {
     for (const { id } of byHost.get(host) ?? []) await endFollowsIfShutOut(services, id);
     if (byHost.has(host) || !isCollected) return true;

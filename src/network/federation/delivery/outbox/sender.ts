@@ -1,7 +1,6 @@
 import { setMaxListeners } from 'node:events';
 import { limits } from '../../../../config/limits.ts';
 import { newCommandId } from '../../../../events/ids.ts';
-import { groupBy } from '../../../../platform/group-by.ts';
 import { createLogLimiter } from '../../../../platform/log-limiter.ts';
 import { repeat } from '../../../../platform/repeat.ts';
 import { Semaphore } from '../../../../platform/semaphore.ts';
@@ -129,7 +128,7 @@ export class OutboxSender {
     const turn: Turn = { hasDelivered: false };
     const failed: Failure[] = [];
     const slots = new Semaphore(leased.failures > 0 ? 1 : limits.federationDeliveriesPerHostMax);
-    const lanes = [...groupBy(await this.#queue.next(leased.host), ({ sender }) => sender).values()];
+    const lanes = [...Map.groupBy(await this.#queue.next(leased.host), ({ sender }) => sender).values()];
     const results = await Promise.allSettled(lanes.map((lane) => slots.run(() => this.#sendInOrder(lane, leased, turn, failed))));
     for (const result of results) if (result.status === 'rejected') throw result.reason;
     if (failed.length > 0) turn.pause = await this.#findCause(leased, turn, failed);

@@ -9,7 +9,7 @@ import type { FeedItem } from '../../../model/live/feed-item.ts';
 import { changedHandles } from '../../../content/edits/events.ts';
 import { toTagKey } from '../../../graph/followed-tags/events.ts';
 import type { ReplyPolicy } from '../../lists/events.ts';
-import { SetsByKey } from '../../../../platform/collections/large-collections.ts';
+import { SetsByKey, type SetView } from '../../../../platform/collections/large-collections.ts';
 import { NotificationItem, Removal } from './items.ts';
 import { otherUserOf, changesAccount, changesManagers } from '../../../model/live/account-events.ts';
 import { changesPreferences, type DeliveryEvent } from './delivery-event.ts';
@@ -51,7 +51,7 @@ export class Audiences {
   readonly #byTag = new SetsByKey<string, MutableAudience>();
 
   /** The audiences that may show a post. The result can be a live set, which changes with subscriptions and follows. */
-  of({ ownerId, repost, tags, channelAuthorId }: Pick<PostItem, 'ownerId' | 'repost' | 'tags' | 'channelAuthorId'>): ReadonlySet<Audience> {
+  of({ ownerId, repost, tags, channelAuthorId }: Pick<PostItem, 'ownerId' | 'repost' | 'tags' | 'channelAuthorId'>): SetView<Audience> {
     const own = this.#byOwner.get(ownerId);
     const others = tags.flatMap((tag) => [...this.#byTag.get(tag)]).concat(channelAuthorId ? [...this.#byAuthor.get(channelAuthorId)] : []);
     return repost === null && this.#public.size + others.length > 0 ? new Set([...own, ...this.#public, ...others]) : own;

@@ -1,6 +1,5 @@
 import type { EventLog, RecordedCommit } from '../../../../events/event-log.ts';
 import { streamOwner, userStreamOf, type StreamName } from '../../../../events/ids.ts';
-import { groupBy } from '../../../../platform/group-by.ts';
 import type { PostId } from '../../../model/values/post-id.ts';
 import type { ReportId } from '../../../model/values/report-id.ts';
 import { appealDeadline, isInAppealPeriod } from '../../decisions/appeal-period.ts';
@@ -81,9 +80,9 @@ export class HoldTracker {
   /** Locates the evidence, by reading the streams of the users whom a hold concerns. */
   async finish(log: Pick<EventLog, 'read'>, signal: AbortSignal): Promise<Holds> {
     const found: HeldEvent[][] = [];
-    for (const [userId, claims] of groupBy(this.#claims(), ({ hold }) => hold.userId))
+    for (const [userId, claims] of Map.groupBy(this.#claims(), ({ hold }) => hold.userId))
       found.push(await findHeldEvents(log.read(userStreamOf(userId)), claims, signal));
-    const byCommit = groupBy(found.flat(), ({ commit }) => commit);
+    const byCommit = Map.groupBy(found.flat(), ({ commit }) => commit);
     return {
       keeping: (commit, index, field) =>
         byCommit.get(commit)?.flatMap((held) => (held.index === index && (held.field ?? field) === field ? held.hold : [])) ?? [],
@@ -108,7 +107,7 @@ export class HoldTracker {
   }
 
   *#claims(): Iterable<Claim> {
-    const cases = groupBy(this.#reports.values(), ({ hold }) => hold.postId ?? hold.userId);
+    const cases = Map.groupBy(this.#reports.values(), ({ hold }) => hold.postId ?? hold.userId);
     const openAt = (subject: string, commit: number) =>
       cases.get(subject)?.filter((report) => report.commit < commit && report.closedIn >= commit) ?? [];
     for (const subject of cases.keys()) {
