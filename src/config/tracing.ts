@@ -1,4 +1,5 @@
-import type { OtlpSettings } from '../platform/tracing/otlp-provider.ts';
+import { readFileSync } from 'node:fs';
+import type { OtlpSettings, Sampling } from '../platform/tracing/otlp-provider.ts';
 import { parseUrl } from '../text/parse-url.ts';
 import { limits } from './limits.ts';
 
@@ -6,7 +7,7 @@ import { limits } from './limits.ts';
 
 type Warn = (message: string) => void;
 
-const samplerPattern = /^(?:parentbased_)?(?:always_on|always_off|traceidratio)$/;
+const samplerPattern = /^(parentbased_)?(always_on|always_off|traceidratio)$/;
 
 export function isTracingDisabled(environment: NodeJS.ProcessEnv = process.env): boolean {
   return read(environment, 'OTEL_SDK_DISABLED')?.toLowerCase() === 'true';
@@ -29,28 +30,50 @@ export function readOtlpSettings(warn: Warn, environment: NodeJS.ProcessEnv = pr
   if (protocol !== 'http/protobuf' && protocol !== 'http/json')
     return void warn(`${name}: tracing is off, because "${value}" is not supported; use http/protobuf or http/json, usually on port 4318`);
 
-  checkSampler(environment, warn);
   return {
     protocol,
+    tls: {
+      ca: readPemFile(environment, 'CERTIFICATE', warn),
+      cert: readPemFile(environment, 'CLIENT_CERTIFICATE', warn),
+      key: readPemFile(environment, 'CLIENT_KEY', warn),
+    },
+    sampling: readSampling(environment, warn),
     queuedSpansMax: readCount(environment, 'OTEL_BSP_MAX_QUEUE_SIZE', warn) ?? limits.tracingQueuedSpansDefault,
     batchSpansMax: readCount(environment, 'OTEL_BSP_MAX_EXPORT_BATCH_SIZE', warn) ?? limits.tracingBatchSpansDefault,
+    batchDelayMs: readCount(environment, 'OTEL_BSP_SCHEDULE_DELAY', warn, 0) ?? limits.tracingBatchDelayDefaultMs,
   };
 }
 
-/** The SDK would silently sample every request. */
-function checkSampler(environment: NodeJS.ProcessEnv, warn: Warn): void {
-  const sampler = environment['OTEL_TRACES_SAMPLER'] || 'parentbased_always_on';
-  const ratio = Number(read(environment, 'OTEL_TRACES_SAMPLER_ARG') ?? 1);
-  if (!samplerPattern.test(sampler))
+function readSampling(environment: NodeJS.ProcessEnv, warn: Warn): Sampling {
+  const sampler = read(environment, 'OTEL_TRACES_SAMPLER') ?? 'parentbased_always_on';
+  const [, prefix, kind] = samplerPattern.exec(sampler) ?? [];
+  if (kind === undefined) {
     warn(`OTEL_TRACES_SAMPLER: using parentbased_always_on, because "${sampler}" is not supported; try parentbased_traceidratio`);
-  else if (sampler.endsWith('traceidratio') && !(ratio >= 0 && ratio <= 1))
-    warn('OTEL_TRACES_SAMPLER_ARG: using 1, because this is not a number from 0 to 1');
+    return { followsParent: true, ratio: 1 };
+  }
+  const followsParent = prefix !== undefined;
+  if (kind !== 'traceidratio') return { followsParent, ratio: kind === 'always_on' ? 1 : 0 };
+  const ratio = Number(read(environment, 'OTEL_TRACES_SAMPLER_ARG') ?? 1);
+  if (ratio >= 0 && ratio <= 1) return { followsParent, ratio };
+  warn('OTEL_TRACES_SAMPLER_ARG: using 1, because this is not a number from 0 to 1');
+  return { followsParent, ratio: 1 };
 }
 
-function readCount(environment: NodeJS.ProcessEnv, name: string, warn: Warn): number | undefined {
+function readCount(environment: NodeJS.ProcessEnv, name: string, warn: Warn, min = 1): number | undefined {
   const text = read(environment, name);
   if (text === undefined) return undefined;
-  return /^[1-9]\d*$/.test(text) ? Number(text) : void warn(`${name}: using the default, because "${text}" is not a positive whole number`);
+  if (/^\d+$/.test(text) && Number(text) >= min) return Number(text);
+  return void warn(`${name}: using the default, because "${text}" is not a whole number of at least ${min}`);
+}
+
+function readPemFile(environment: NodeJS.ProcessEnv, option: string, warn: Warn): Buffer | undefined {
+  const { name, value: path } = readExporterOption(environment, option);
+  try {
+    return path === undefined ? undefined : readFileSync(path);
+  } catch (error) {
+    // The value is not logged, because it may be a key instead of its path.
+    return void warn(`${name}: ignoring the file, because it cannot be read (${(error as NodeJS.ErrnoException).code})`);
+  }
 }
 
 /** The variable for traces overrides the one for all signals. */

@@ -91,7 +91,7 @@ const allowedImporters: Readonly<Record<string, readonly string[]>> = {
   '@opentelemetry/exporter-trace-otlp-http': ['src/platform/tracing'],
   '@opentelemetry/exporter-trace-otlp-proto': ['src/platform/tracing'],
   '@opentelemetry/resources': ['src/platform/tracing'],
-  '@opentelemetry/sdk-trace-base': ['src/platform/tracing'],
+  '@opentelemetry/sdk-trace': ['src/platform/tracing'],
   pino: ['src/platform/logger.ts'],
   'prom-client': ['src/platform/metrics.ts'],
 };

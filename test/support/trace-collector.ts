@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
-import { createServer, type IncomingHttpHeaders } from 'node:http';
+import { createServer, type IncomingHttpHeaders, type RequestListener } from 'node:http';
+import { createServer as createTlsServer, type ServerOptions } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { eventually } from './wait-for.ts';
 
@@ -22,11 +23,11 @@ export type TraceCollector = Awaited<ReturnType<typeof startTraceCollector>>;
 export const postPath = ['command CreatePost', 'request', 'actor CreatePost', 'append', 'project network'];
 
 /** Starts an OTLP/HTTP receiver on a loopback port. It keeps every request, and decodes those in JSON. */
-export async function startTraceCollector() {
+export async function startTraceCollector(tls?: ServerOptions) {
   const requests: { readonly path: string; readonly headers: IncomingHttpHeaders; readonly body: Buffer }[] = [];
   const spans: CollectedSpan[] = [];
   let status = Promise.resolve(200);
-  const server = createServer((request, response) => {
+  const receive: RequestListener = (request, response) => {
     const chunks: Buffer[] = [];
     request.on('data', (chunk: Buffer) => chunks.push(chunk));
     request.on('end', () => {
@@ -35,9 +36,10 @@ export async function startTraceCollector() {
       if (request.headers['content-type'] === 'application/json') spans.push(...decodeSpans(body));
       void status.then((code) => response.writeHead(code).end());
     });
-  });
+  };
+  const server = tls ? createTlsServer(tls, receive) : createServer(receive);
   await once(server.listen(0, '127.0.0.1'), 'listening');
-  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  const url = `${tls ? 'https://localhost' : 'http://127.0.0.1'}:${(server.address() as AddressInfo).port}`;
   const spansOf = (trace: Trace) => spans.filter(({ traceId }) => traceId === trace.traceId);
 
   return {

@@ -1,14 +1,18 @@
 import { execFile } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import type { ServerOptions } from 'node:https';
 import { promisify } from 'node:util';
 import { expect, onTestFinished, test } from 'vitest';
+import { createCertificates } from '../support/certificates.ts';
 import { freshData } from '../support/fresh-data.ts';
 import { register } from '../support/graphql-client.ts';
 import { neutralEnvironment } from '../support/neutral-environment.ts';
 import { startStarling } from '../support/starling-process.ts';
+import { tempDir } from '../support/temp-dir.ts';
 import { namesOf, postPath, postTraced, startTraceCollector } from '../support/trace-collector.ts';
 
-async function startCollector() {
-  const collector = await startTraceCollector();
+async function startCollector(tls?: ServerOptions) {
+  const collector = await startTraceCollector(tls);
   onTestFinished(() => collector.stop());
   return collector;
 }
@@ -55,13 +59,30 @@ test('a node serves requests and stops cleanly while the collector hangs', async
   expect(node.output()).toContain('stopping without exporting the last spans');
 });
 
+test('spans reach a collector that requires a client certificate', async () => {
+  const { ca, server, client } = await createCertificates(await tempDir('tracing-tls'));
+  const collector = await startCollector({
+    ca: readFileSync(ca),
+    cert: readFileSync(server.cert),
+    key: readFileSync(server.key),
+    requestCert: true,
+  });
+  await embed('', 'console.log(null);', {
+    ...collector.env,
+    OTEL_EXPORTER_OTLP_CERTIFICATE: ca,
+    OTEL_EXPORTER_OTLP_CLIENT_CERTIFICATE: client.cert,
+    OTEL_EXPORTER_OTLP_TRACES_CLIENT_KEY: client.key,
+  });
+  expect(namesOf(collector.spans)).toContain('append');
+});
+
 test("startStarling uses the host application's provider, and leaves it running", async () => {
   const collector = await startCollector();
   const names = await embed(
     `const { trace } = require('@opentelemetry/api');
-     const sdk = require('@opentelemetry/sdk-trace-base');
+     const sdk = require('@opentelemetry/sdk-trace');
      const exporter = new sdk.InMemorySpanExporter();
-     trace.setGlobalTracerProvider(new sdk.BasicTracerProvider({ spanProcessors: [new sdk.SimpleSpanProcessor(exporter)] }));`,
+     trace.setGlobalTracerProvider(new sdk.TracerProvider({ spanProcessors: [new sdk.SimpleSpanProcessor({ exporter })] }));`,
     `trace.getTracer('host').startSpan('after the stop').end();
      console.log(JSON.stringify(exporter.getFinishedSpans().map(({ name }) => name)));`,
     collector.env,

@@ -1,5 +1,5 @@
-import { ROOT_CONTEXT, context, trace as hostApi } from '@opentelemetry/api';
-import { BasicTracerProvider } from '@opentelemetry/sdk-trace-base';
+import { ROOT_CONTEXT, trace as hostApi } from '@opentelemetry/api';
+import { StackContextManager, TracerProvider } from '@opentelemetry/sdk-trace';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { limits } from '../../src/config/limits.ts';
 import { SharedLoader } from '../../src/gateway/shared-loader.ts';
@@ -11,7 +11,7 @@ import { activeSpan, inSpan } from '../../src/platform/tracing/active-span.ts';
 import { summarize } from '../../src/projections/postgres/traced-database.ts';
 import { BatchTracing } from '../../src/projections/runner/batch-tracing.ts';
 import { createMemoryTracer } from '../support/memory-tracer.ts';
-import { newTrace, startTraceCollector } from '../support/trace-collector.ts';
+import { namesOf, newTrace, startTraceCollector } from '../support/trace-collector.ts';
 import { eventually } from '../support/wait-for.ts';
 
 /** `COLLECTOR` in a value stands for the collector's URL. */
@@ -49,6 +49,8 @@ describe('the OTEL_* variables', () => {
     ['OTEL_TRACES_SAMPLER', 'xray', 1],
     ['OTEL_TRACES_SAMPLER_ARG', '10%', 1],
     ['OTEL_BSP_MAX_EXPORT_BATCH_SIZE', '0', 1],
+    ['OTEL_BSP_SCHEDULE_DELAY', '5s', 1],
+    ['OTEL_EXPORTER_OTLP_CERTIFICATE', 'missing.pem', 1],
   ] as const)('%s=%s causes a warning', async ([name, value, spans]) => {
     const { collector, warnings, record, stop } = await start({ OTEL_TRACES_SAMPLER: 'traceidratio', [name]: value });
     record();
@@ -99,6 +101,73 @@ describe('the OTEL_* variables', () => {
       { traceId, resource: { 'service.name': 'feeds', team: 'social', 'service.instance.id': 'node' } },
     ]);
   });
+
+  test.for([
+    ['', ['new', 'sampled']],
+    ['always_on', ['new', 'sampled', 'unsampled']],
+    ['always_off', []],
+    ['traceidratio', []],
+    ['parentbased_always_on', ['new', 'sampled']],
+    ['parentbased_always_off', ['sampled']],
+  ] as const)('the sampler "%s" with the argument 0 records the traces %j', async ([sampler, expected]) => {
+    const { collector, tracer, stop } = await start({ OTEL_TRACES_SAMPLER: sampler, OTEL_TRACES_SAMPLER_ARG: '0' });
+    const parents = { new: undefined, sampled: newTrace(), unsampled: newTrace({ sampled: false }) };
+    for (const [name, parent] of Object.entries(parents)) tracer!.startRequest(name, parent?.traceparent, {})?.end();
+    await stop();
+    expect(namesOf(collector.spans)).toEqual(expected);
+  });
+
+  test('the variables for traces override those for all signals', async () => {
+    const { collector, record, stop } = await start({
+      OTEL_EXPORTER_OTLP_TRACES_PROTOCOL: 'http/protobuf',
+      OTEL_EXPORTER_OTLP_HEADERS: 'key=general',
+      OTEL_EXPORTER_OTLP_TRACES_HEADERS: 'key=traces',
+    });
+    record();
+    await stop();
+    expect(collector.requests).toMatchObject([{ headers: { 'content-type': 'application/x-protobuf', key: 'traces' } }]);
+  });
+
+  test('OTEL_TRACES_EXPORTER=otlp turns tracing on without an endpoint', async () => {
+    expect((await start({ OTEL_TRACES_EXPORTER: 'otlp', OTEL_EXPORTER_OTLP_ENDPOINT: '' })).tracer).toBeDefined();
+  });
+
+  test('the sizes of a batch and of the queue come from the environment', async () => {
+    const { collector, record, stop } = await start({ OTEL_BSP_MAX_EXPORT_BATCH_SIZE: '2', OTEL_BSP_MAX_QUEUE_SIZE: '4' });
+    for (let count = 0; count < 10; count++) record();
+    await stop();
+    // The first batch leaves the queue at once.
+    expect([collector.requests.length, collector.spans.length]).toEqual([3, 6]);
+  });
+
+  test.for([
+    ['', limits.tracingBatchDelayDefaultMs],
+    ['0', 0],
+    ['60000', 60_000],
+  ] as const)('OTEL_BSP_SCHEDULE_DELAY="%s" schedules the export after %i ms', async ([value, delayMs]) => {
+    const { record } = await start({ OTEL_BSP_SCHEDULE_DELAY: value });
+    using schedule = vi.spyOn(globalThis, 'setTimeout');
+    record();
+    expect(schedule).toHaveBeenCalledExactlyOnceWith(expect.any(Function), delayMs);
+  });
+
+  test.for(['OTEL_EXPORTER_OTLP_TIMEOUT', 'OTEL_EXPORTER_OTLP_TRACES_TIMEOUT'])('%s ends an export that hangs', async (name) => {
+    const { collector, warnings, record, stop } = await start({ [name]: '1' });
+    collector.respondWith(new Promise(() => undefined));
+    record();
+    // With the default timeout, the shutdown would give up first.
+    await stop();
+    expect(warnings).toEqual([expect.stringContaining('cannot export spans')]);
+  });
+
+  test('spans go directly to the collector, even if HTTP_PROXY is set', async () => {
+    const proxy = await startTraceCollector();
+    onTestFinished(() => proxy.stop());
+    const { collector, record, stop } = await start({ HTTP_PROXY: proxy.url, http_proxy: proxy.url, NO_PROXY: '', no_proxy: '' });
+    record();
+    await stop();
+    expect([collector.requests.length, proxy.requests.length]).toEqual([1, 0]);
+  });
 });
 
 describe('a failing collector', () => {
@@ -144,13 +213,18 @@ describe('spans', () => {
     expect(ended.startChild('child')).toBeUndefined();
   });
 
-  test("a request is a child of the host application's active span, unless that has ended", () => {
-    const hostSpan = new BasicTracerProvider().getTracer('host').startSpan('POST');
-    const active = vi.spyOn(context, 'active').mockReturnValue(hostApi.setSpan(ROOT_CONTEXT, hostSpan));
-    onTestFinished(() => active.mockRestore());
-    expect(tracer.startRequest('query', undefined, {})!.traceparent).toContain(hostSpan.spanContext().traceId);
+  test.for(['1.9.1', '1.10.0'])('a request shares its context with a host application that has version %s of the API', (version) => {
+    const manager = new StackContextManager().enable();
+    vi.stubGlobal(Symbol.for('opentelemetry.js.api.1'), { version, context: manager });
+    onTestFinished(() => void vi.unstubAllGlobals());
+    const hostSpan = new TracerProvider().getTracer('host').startSpan('POST');
+    const startRequest = () => manager.with(hostApi.setSpan(ROOT_CONTEXT, hostSpan), () => tracer.startRequest('query', undefined, {})!);
+
+    const request = startRequest();
+    expect(request.traceparent).toContain(hostSpan.spanContext().traceId);
+    expect(request.traceparent).toContain(request.enter(() => hostApi.getSpanContext(manager.active())?.spanId));
     hostSpan.end();
-    expect(tracer.startRequest('query', undefined, {})!.traceparent).not.toContain(hostSpan.spanContext().traceId);
+    expect(startRequest().traceparent, 'after the span has ended').not.toContain(hostSpan.spanContext().traceId);
   });
 
   test('a shared read appears in every trace that waits for it', async () => {

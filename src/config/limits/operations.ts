@@ -128,6 +128,8 @@ export const operationsLimits = {
   tracingQueuedSpansDefault: 8_192,
   /** Spans in one request to the collector, unless `OTEL_BSP_MAX_EXPORT_BATCH_SIZE` is set. */
   tracingBatchSpansDefault: 512,
+  /** How long spans wait for their batch to fill, unless `OTEL_BSP_SCHEDULE_DELAY` is set. */
+  tracingBatchDelayDefaultMs: 5_000,
   /** Traced commits that a projection can fall behind and still add its span to their traces. */
   tracingCommitsMax: 10_000,
   /** How long a stopping process waits for the collector to accept its last spans. */

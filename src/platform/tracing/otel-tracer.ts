@@ -3,7 +3,6 @@ import {
   SpanKind,
   SpanStatusCode,
   TraceFlags,
-  context,
   trace,
   type Context,
   type Span as ApiSpan,
@@ -11,6 +10,7 @@ import {
 } from '@opentelemetry/api';
 import { parseTraceParent } from '@opentelemetry/core';
 import type { Clock } from '../clock.ts';
+import { findHostContextManager } from './host-provider.ts';
 import type { Attributes, Span, SpanOptions, Tracer } from './tracer.ts';
 
 const kinds = { internal: SpanKind.INTERNAL, server: SpanKind.SERVER, client: SpanKind.CLIENT, consumer: SpanKind.CONSUMER };
@@ -27,14 +27,14 @@ export function createOtelTracer(tracer: ApiTracer, clock: Clock, spansPerReques
   const now = createPreciseTime(clock);
   const newScope = (): RequestScope => ({ tracer, now, spansLeft: spansPerRequestMax });
   // If the host application starts Starling inside a span, connections can inherit that span.
-  const startupSpan = trace.getActiveSpan();
+  const startupSpan = trace.getSpan(hostContext());
 
   return {
     startRequest(name, traceparent, attributes) {
       // The host application's HTTP instrumentation may already have started the server span.
-      const hostSpan = trace.getActiveSpan();
+      const hostSpan = trace.getSpan(hostContext());
       if (hostSpan !== undefined && hostSpan !== startupSpan && !hasEnded(hostSpan))
-        return startSpan(newScope(), context.active(), name, { attributes });
+        return startSpan(newScope(), hostContext(), name, { attributes });
       return startSpan(newScope(), parseParent(traceparent) ?? ROOT_CONTEXT, name, { kind: 'server', attributes });
     },
     continueTrace(name, traceparent, options) {
@@ -44,6 +44,8 @@ export function createOtelTracer(tracer: ApiTracer, clock: Clock, spansPerReques
     now,
   };
 }
+
+const hostContext = (): Context => findHostContextManager()?.active() ?? ROOT_CONTEXT;
 
 function startSpan(scope: RequestScope, parent: Context, name: string, options: SpanOptions = {}): Span | undefined {
   if (scope.spansLeft === 0) return undefined;
@@ -75,7 +77,8 @@ class OtelSpan implements Span {
   }
 
   enter<T>(work: () => T): T {
-    return context.with(this.#context, work);
+    const manager = findHostContextManager();
+    return manager ? manager.with(this.#context, work) : work();
   }
 
   set(attributes: Attributes): void {

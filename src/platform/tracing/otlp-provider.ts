@@ -1,33 +1,69 @@
 import { ExportResultCode, type ExportResult } from '@opentelemetry/core';
 import { OTLPTraceExporter as JsonExporter } from '@opentelemetry/exporter-trace-otlp-http';
 import { OTLPTraceExporter as ProtobufExporter } from '@opentelemetry/exporter-trace-otlp-proto';
-import { defaultResource, detectResources, envDetector, resourceFromAttributes } from '@opentelemetry/resources';
-import { BasicTracerProvider, BatchSpanProcessor, type SpanExporter, type SpanProcessor } from '@opentelemetry/sdk-trace-base';
+import {
+  defaultResource,
+  detectResources,
+  resourceAttributesEnvDetector,
+  resourceFromAttributes,
+  serviceNameEnvDetector,
+} from '@opentelemetry/resources';
+import {
+  BatchSpanProcessor,
+  ParentBasedSampler,
+  TraceIdRatioBasedSampler,
+  TracerProvider,
+  type Sampler,
+  type SpanExporter,
+  type SpanProcessor,
+} from '@opentelemetry/sdk-trace';
 import type { Logger } from '../logger.ts';
 import type { Provider } from './host-provider.ts';
 import type { Attributes } from './tracer.ts';
 
-/** The SDK reads the other `OTEL_*` variables itself. */
+/** The exporters and the resource detectors read the other `OTEL_*` variables itself. */
 export interface OtlpSettings {
   readonly protocol: 'http/protobuf' | 'http/json';
+  readonly tls: Readonly<Record<'ca' | 'cert' | 'key', Buffer | undefined>>;
+  readonly sampling: Sampling;
   readonly queuedSpansMax: number;
   readonly batchSpansMax: number;
+  readonly batchDelayMs: number;
+}
+
+export interface Sampling {
+  /** If true, `ratio` applies only to requests that continue no trace. */
+  readonly followsParent: boolean;
+  /** The fraction of traces to record, from 0 to 1. */
+  readonly ratio: number;
 }
 
 /** Creates a provider that exports spans over OTLP. The environment overrides the attributes in `resource`. */
 export function createOtlpProvider(settings: OtlpSettings, resource: Attributes, logger: Logger): Provider {
-  const exporter = settings.protocol === 'http/json' ? new JsonExporter() : new ProtobufExporter();
-  const provider = new BasicTracerProvider({
+  // The default agent would follow `HTTP_PROXY`, even to a collector on this machine. With our own, the exporter reads no certificates.
+  const options = { httpAgentOptions: { ...settings.tls, keepAlive: true, proxyEnv: undefined } };
+  const exporter = settings.protocol === 'http/json' ? new JsonExporter(options) : new ProtobufExporter(options);
+  const provider = new TracerProvider({
+    sampler: createSampler(settings.sampling),
     resource: defaultResource()
       .merge(resourceFromAttributes(resource))
-      .merge(detectResources({ detectors: [envDetector] })),
+      .merge(detectResources({ detectors: [resourceAttributesEnvDetector, serviceNameEnvDetector] })),
     spanProcessors: [createProcessor(exporter, settings, logger)],
   });
   return { getTracer: (...args) => provider.getTracer(...args), finish: () => provider.shutdown() };
 }
 
+function createSampler({ followsParent, ratio }: Sampling): Sampler {
+  const root = new TraceIdRatioBasedSampler(ratio);
+  return followsParent ? new ParentBasedSampler({ root }) : root;
+}
+
 /** Batches spans, and logs when they are lost. The SDK reports that only to a global logger, which belongs to the host application. */
-function createProcessor(exporter: SpanExporter, { queuedSpansMax, batchSpansMax }: OtlpSettings, logger: Logger): SpanProcessor {
+function createProcessor(
+  exporter: SpanExporter,
+  { queuedSpansMax, batchSpansMax, batchDelayMs }: OtlpSettings,
+  logger: Logger,
+): SpanProcessor {
   let queued = 0;
   let isFailing = false;
   let hasReportedOverflow = false;
@@ -53,7 +89,12 @@ function createProcessor(exporter: SpanExporter, { queuedSpansMax, batchSpansMax
     },
     shutdown: () => exporter.shutdown(),
   };
-  const batches = new BatchSpanProcessor(observed, { maxQueueSize: queuedSpansMax, maxExportBatchSize: batchSpansMax });
+  const batches = new BatchSpanProcessor({
+    exporter: observed,
+    maxQueueSize: queuedSpansMax,
+    maxExportBatchSize: batchSpansMax,
+    scheduledDelayMillis: batchDelayMs,
+  });
 
   return {
     onStart: () => undefined,
