@@ -14,7 +14,7 @@ const partial = `${tarball}.partial`;
 const folder = mkdtempSync(join(tmpdir(), 'starling-pack-'));
 try {
   const entries = [];
-  extract({ file: tarball, cwd: folder, sync: true, onReadEntry: (entry) => entries.push(entry) });
+  await extract({ file: tarball, cwd: folder, onEntry: (entry) => void entries.push(entry) });
   execFileSync(process.execPath, [join(import.meta.dirname, 'omit-bundled.mjs')], { cwd: join(folder, 'package') });
   // npm gives every file the same fixed time, so that packing is reproducible.
   const options = { file: partial, cwd: folder, portable: true, gzip: { level: 9 }, mtime: entries[0].mtime };

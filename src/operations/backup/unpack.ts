@@ -1,8 +1,9 @@
 import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
-import { UnpackSync } from 'tar';
+import { extract as extractTar } from 'tar';
 import type { OperationContext } from '../runtime/context.ts';
 import { OperationFailed } from '../runtime/operation-failed.ts';
+import { decompress } from './decompress.ts';
 import { damagedBackupError } from './manifest.ts';
 
 const chunkBytes = 1024 * 1024;
@@ -38,7 +39,6 @@ export async function unpack(file: string, folder: string, isKnown: (name: strin
   if (outcome.unknown !== undefined) throw damagedBackupError(`it contains an unexpected entry, ${JSON.stringify(outcome.unknown)}`);
 }
 
-/** Writes synchronously, so that every file before a failure is complete. */
 async function extract(
   file: string,
   folder: string,
@@ -46,35 +46,43 @@ async function extract(
   carefulFrom = Infinity,
 ): Promise<Outcome> {
   const outcome: Outcome = { hasReachedOptional: false, offset: 0 };
-  const fail = (cause: unknown): void => void (outcome.failure ??= cause as Error);
-  const tar = new UnpackSync({
-    cwd: folder,
-    strict: true,
-    filter(path, entry) {
-      if (outcome.failure) return false;
-      const isFile = 'type' in entry && entry.type === 'File';
-      if (isFile && isOptional?.(path)) {
-        outcome.hasReachedOptional = true;
-        return !skipOptional;
-      }
-      if (isFile && isKnown(path)) return true;
-      outcome.unknown ??= path;
-      return false;
-    },
-  }).on('error', fail);
-  try {
+
+  async function* read(): AsyncIterable<Buffer> {
     const { size } = await stat(file);
     for await (const chunk of createReadStream(file, { highWaterMark: chunkBytes }) as AsyncIterable<Buffer>) {
-      const step = outcome.offset >= carefulFrom ? carefulChunkBytes : chunkBytes;
-      for (let start = 0; start < chunk.length && !outcome.failure; start += step) tar.write(chunk.subarray(start, start + step));
-      if (outcome.failure) return outcome;
+      const step = outcome.offset + chunk.length > carefulFrom ? carefulChunkBytes : chunk.length;
+      for (let start = 0; start < chunk.length; start += step) yield chunk.subarray(start, start + step);
       outcome.offset += chunk.length;
       operation?.signal.throwIfAborted();
       operation?.report({ phase: 'unpacking the backup', done: outcome.offset, total: size, unit: 'bytes' });
     }
-    tar.end();
+  }
+
+  const blocks = decompress(read());
+  try {
+    await extractTar({
+      // tar closes its input at the end-of-archive marker, which comes before gzip's checksum.
+      input: { [Symbol.asyncIterator]: () => ({ next: () => blocks.next() }) },
+      cwd: folder,
+      strict: true,
+      // With one file at a time, every file before a failure is complete.
+      jobs: 1,
+      // A second layer of compression would multiply the limit on expansion.
+      maxDecompressionRatio: 0,
+      filter(path, { type }) {
+        if (type === 'File' && isOptional?.(path)) {
+          outcome.hasReachedOptional = true;
+          return !skipOptional;
+        }
+        if (type === 'File' && isKnown(path)) return true;
+        outcome.unknown ??= path;
+        return false;
+      },
+    });
+    while (!(await blocks.next()).done);
   } catch (cause) {
-    fail(cause);
+    outcome.failure = cause as Error;
+    await blocks.return(undefined);
   }
   return outcome;
 }

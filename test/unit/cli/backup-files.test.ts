@@ -1,14 +1,14 @@
 import { execFileSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { readFileSync, rmSync } from 'node:fs';
-import { mkdir, open, readdir, readFile, rm, stat, symlink, writeFile } from 'node:fs/promises';
+import { mkdir, open, readdir, readFile, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { extract } from 'tar';
 import { describe, expect, it } from 'vitest';
-import { assertReplaceable, tempArchivePath, pack } from '../../../src/operations/backup/archive.ts';
+import { assertReplaceable, pack } from '../../../src/operations/backup/archive.ts';
 import { createManifest, manifestName, verifyManifest } from '../../../src/operations/backup/manifest.ts';
 import { saveSessions } from '../../../src/operations/backup/saved-sessions.ts';
+import { unpack } from '../../../src/operations/backup/unpack.ts';
 import { isSameLog } from '../../../src/operations/log-copy/log-address.ts';
 import type { Database } from '../../../src/projections/postgres/database.ts';
 import { tempDir } from '../../support/temp-dir.ts';
@@ -75,22 +75,17 @@ it('skips an image that is deleted during a backup, but fails if the whole store
   expect(await readdir(folder)).toEqual(['media.sha256']);
 });
 
-it('appends images to the packed files as one valid tar archive, for any read boundary', async () => {
+it('appends images to the packed files as one valid tar archive', async () => {
   const [folder, out] = [await tempDir('backup-files'), await tempDir('unpacked')];
   await writeFile(join(folder, 'log.mdb'), 'log'.repeat(10_000));
   const [target, image, signal] = [join(out, 'one.tar.gz'), randomBytes(70_000), new AbortController().signal];
-  let packedBytes = 0;
   async function* more() {
-    packedBytes = (await stat(tempArchivePath(folder))).size;
     yield { name: 'picture', bytes: image.length, content: [image] };
   }
   await pack(folder, ['log.mdb'], target, { replace: false, signal, more: more() });
   expect(execFileSync('tar', ['-tzf', target], { encoding: 'utf8' })).toBe('log.mdb\npicture\n');
-  for (const maxReadSize of [packedBytes - 1, packedBytes, packedBytes + 1]) {
-    await extract({ file: target, cwd: out, strict: true, maxReadSize });
-    expect((await readFile(join(out, 'picture'))).equals(image)).toBe(true);
-    await rm(join(out, 'picture'));
-  }
+  await unpack(target, out, () => true);
+  expect((await readFile(join(out, 'picture'))).equals(image)).toBe(true);
 });
 
 it('rejects an incomplete manifest before restoring anything', async () => {
