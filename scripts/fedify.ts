@@ -1,5 +1,5 @@
 // Installs Fedify, the ActivityPub library that the federation tests run against, into node_modules/.cache. It is not in package.json,
-// because it declares that it needs Node 22, and `npm ci` would warn everyone who uses Node 20. The tests work there nevertheless.
+// because few tests need it, and it depends on older versions of OpenTelemetry than Starling does.
 
 import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
@@ -19,7 +19,7 @@ function install(): void {
   const work = mkdtempSync(`${folder}-`);
   try {
     cpSync(source, work, { recursive: true });
-    const flags = ['--prefer-offline', '--ignore-scripts', '--no-engine-strict', '--no-audit', '--no-fund', '--loglevel=error'];
+    const flags = ['--prefer-offline', '--ignore-scripts', '--no-audit', '--no-fund', '--loglevel=error'];
     execFileSync('npm', ['ci', '--prefix', work, ...flags], { cwd: work, timeout: 300_000, stdio: ['ignore', 'ignore', 'pipe'] });
     renameSync(work, folder);
   } finally {

@@ -2,7 +2,6 @@ import { generateKeyPairSync, subtle, randomUUID } from 'node:crypto';
 import { createServer } from 'node:http';
 import { buffer } from 'node:stream/consumers';
 import { once } from 'node:events';
-import { vi } from 'vitest';
 import { eventually } from '../wait-for.ts';
 import { fedify, runtime, vocab, type FedifyObject } from './fedify-library.ts';
 
@@ -32,8 +31,6 @@ export async function startFedify(origin: string, { peer, port = Number(new URL(
   const { createFederation, MemoryKvStore, signRequest } = fedify;
   const { Accept, Activity, Endpoints, Follow, Note, Person } = vocab;
   const { preloadedContexts } = runtime;
-  // Fedify needs this global, which Node 20 lacks.
-  if (!('navigator' in globalThis)) vi.stubGlobal('navigator', { userAgent: 'Node.js' });
   const [keys, uri] = [await createKeyPair(), new URL('/users/fay', origin)];
   const [received, notes] = [[] as FedifyObject[], new Map<string, FedifyObject>()];
 
@@ -128,7 +125,6 @@ export async function startFedify(origin: string, { peer, port = Number(new URL(
     },
     stop(): void {
       server.close().closeAllConnections();
-      vi.unstubAllGlobals();
     },
   };
 }
