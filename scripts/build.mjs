@@ -6,11 +6,12 @@ import { createRequire } from 'node:module';
 import { dirname, extname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build as buildPages } from 'vite';
+import { buildGraphiql } from './build-graphiql.mjs';
 import { commitOfSource, hashOfSource, isBuilt, recordBuild } from './built-from.mjs';
 import { bundleModules, bundleScript } from './bundle.mjs';
 import { compressPages } from './compress-pages.mjs';
-import { describePackages, packagesOfServer, watchPackagesOfSite } from './shipped-packages.mjs';
-import { copyGraphiql, licensesOf } from './third-party.mjs';
+import { describePackages, packagesOfServer, watchPackagesOfPages } from './shipped-packages.mjs';
+import { licensesOf } from './third-party.mjs';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..');
 const dist = join(root, 'dist');
@@ -32,7 +33,7 @@ execFileSync(process.execPath, [tsc, '--noCheck', '-p', join(root, 'client')], {
 
 writeFileSync(join(dist, 'build.json'), JSON.stringify({ commit: commitOfSource() }));
 
-const site = watchPackagesOfSite(root);
+const site = watchPackagesOfPages(root, join(root, 'web'));
 const pages = buildPages({ configFile: join(root, 'web', 'vite.config.js'), logLevel: 'warn', plugins: [site.plugin] }).then(() =>
   compressPages(join(dist, 'web')),
 );
@@ -47,7 +48,7 @@ const programs = {
   decoder: join(dist, 'media', 'decoder-process.js'),
 };
 const [inputs] = await Promise.all([bundleModules(programs, bundle), bundleScript(main, bundle), pages]);
-const parts = [packagesOfServer(inputs, root), site.packages, copyGraphiql(join(root, 'node_modules'), join(dist, 'graphiql'))];
+const parts = [packagesOfServer(inputs, root), site.packages, await buildGraphiql(root)];
 writeFileSync(join(dist, 'licenses.md'), licensesOf(parts.flatMap(({ folders }) => folders)));
 writeFileSync(join(dist, 'packages.json'), describePackages(parts));
 recordBuild(source);

@@ -23,14 +23,17 @@ const builtFrom = join(root, 'dist', 'built-from');
 export const isBuilt = () => existsSync(builtFrom) && readFileSync(builtFrom, 'utf8') === hashOfSource();
 export const recordBuild = (hash) => writeFileSync(builtFrom, hash);
 
-export function hashOfSource() {
-  const hash = createHash('sha256').update(commitOfSource());
+export const hashOfSource = () => hashOfPaths(sources, commitOfSource());
+
+/** Takes files and folders, relative to the checkout. */
+export function hashOfPaths(paths, prefix = '') {
+  const hash = createHash('sha256').update(prefix);
   const add = (path) => {
     const file = join(root, path);
     if (statSync(file).isDirectory()) for (const name of readdirSync(file).toSorted()) add(join(path, name));
     else hash.update(`${path}\0`).update(readFileSync(file));
   };
-  sources.forEach(add);
+  paths.forEach(add);
   return hash.digest('hex');
 }
 

@@ -31,8 +31,8 @@ export function packagesOfServer(inputs, root) {
   };
 }
 
-/** Returns a Vite plugin, and the result that it fills in during the build. */
-export function watchPackagesOfSite(root) {
+/** Returns a plugin for the Vite build of `source` and of its workers, and the result that it fills in. */
+export function watchPackagesOfPages(root, source) {
   const packages = { names: [], folders: [] };
   const foldersOf = (ids) => packagesOf(ids.filter((id) => isAbsolute(id) && !isOwn(id, root)));
   function generateBundle(_, bundle) {
@@ -40,9 +40,12 @@ export function watchPackagesOfSite(root) {
     const own = ids.filter((id) => isOwn(id, root)).map((id) => this.getModuleInfo(id));
     const imported = own.flatMap(({ importedIds, dynamicallyImportedIds }) => [...importedIds, ...dynamicallyImportedIds]);
     // A font is not a module, because only a style sheet refers to it.
-    const assets = Object.values(bundle).flatMap((file) => (file.originalFileNames ?? []).map((path) => resolve(root, 'web', path)));
-    packages.names = namesOf(foldersOf([...imported, ...assets]));
-    packages.folders = foldersOf([...ids, ...assets]);
+    const assets = Object.values(bundle).flatMap((file) => (file.originalFileNames ?? []).map((path) => resolve(source, path)));
+    // A package that has modules in the build may refer to its own assets.
+    const ofModules = foldersOf(ids);
+    const ofAssets = foldersOf(assets).filter((folder) => !ofModules.includes(folder));
+    packages.names.push(...namesOf([...foldersOf(imported), ...ofAssets]));
+    packages.folders.push(...ofModules, ...ofAssets);
   }
   return { plugin: { name: 'shipped packages', generateBundle }, packages };
 }

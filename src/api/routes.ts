@@ -31,7 +31,7 @@ export function networkRoutes(services: NetworkServices, site?: string, mediaUrl
     app.get('/graphql/schema.graphql', (_, reply) =>
       reply.type('text/plain; charset=utf-8').send((schemaText ??= readSchemaText(services.extension))),
     );
-    addGraphiqlRoutes(app);
+    await addGraphiqlRoutes(app);
     await app.register(exportRoutes(services, clientInfoOf));
     await app.register(importRoutes(services, clientInfoOf));
     await app.register(migrationRoutes(services, clientInfoOf));

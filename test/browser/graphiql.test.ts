@@ -40,29 +40,25 @@ afterAll(async () => {
 const post = (text: string) =>
   gql(starling.url, 'mutation ($text: String!) { createPost(input: { text: $text }) { position } }', { text }, token);
 
+/** GraphiQL publishes Monaco as a global, and names each editor's document. */
+const editorOf = (name: string) => `globalThis.__MONACO?.editor.getEditors().find((each) => each.getModel().uri.path.endsWith('${name}'))`;
+const [queryEditor, headerEditor, responseEditor] = ['operation.graphql', 'request-headers.json', 'response.json'].map(editorOf);
+
 /** User actions on the GraphiQL page. */
 function userOf(page: BrowserPage) {
-  const queryEditor = "document.querySelector('.graphiql-query-editor .CodeMirror').CodeMirror";
-  // The first editor is for variables.
-  const headerEditor = "document.querySelectorAll('.graphiql-editor-tool .CodeMirror')[1].CodeMirror";
-  // GraphiQL parses a document after a delay, and executes the last one it parsed.
-  const hasParsed = (document: string) => `${queryEditor}.documentAST?.loc.source.body ${document}`;
   const user = {
-    shown: () => page.evaluate<string>("document.querySelector('.result-window')?.innerText ?? ''"),
+    shown: () => page.evaluate<string>(`${responseEditor}.getValue()`),
     headers: () => page.evaluate<string>(`${headerEditor}.getValue()`),
     writeHeaders: (headers: object) => page.evaluate(`${headerEditor}.setValue(${JSON.stringify(JSON.stringify(headers))})`),
     async open(url: string) {
       await page.evaluate('window.isBefore = true');
       await page.open(url);
-      const isOpen = () => page.evaluate<boolean>(`!window.isBefore && ${hasParsed('!== undefined')}`);
-      await eventually(isOpen, 'the page has read its first document', 60_000);
+      const isOpen = () => page.evaluate<boolean>(`Boolean(!window.isBefore && ${queryEditor} && ${headerEditor} && ${responseEditor})`);
+      await eventually(isOpen, 'the editors have loaded', 60_000);
     },
-    async write(query: string) {
-      await page.evaluate(`${queryEditor}.setValue(${JSON.stringify(query)})`);
-      await eventually(() => page.evaluate<boolean>(hasParsed(`=== ${JSON.stringify(query)}`)), 'the page has read the document', 30_000);
-    },
-    /** The button does nothing until the result pane has loaded. During execution, it becomes a stop button. */
-    press: () => page.evaluate("document.querySelector('.graphiql-execute-button[aria-label^=Execute]')?.click()"),
+    write: (query: string) => page.evaluate(`${queryEditor}.setValue(${JSON.stringify(query)})`),
+    run: () => page.evaluate(`document.querySelector('[aria-label="Run operation"]').click()`),
+    expectShown: (text: string) => eventually(async () => (await user.shown()).includes(text), `"${text}" is shown`, 30_000),
     /** Posts repeatedly, because GraphiQL does not show when the subscription has started. */
     async expectEvent(what: string) {
       let number = 0;
@@ -84,25 +80,16 @@ test('GraphiQL loads only from the gateway, and runs queries and subscriptions',
   const user = userOf(page);
   await page.resize(1280, 800);
   await user.open(`${starling.url}/graphiql`);
-  const { width, clientWidth } = await page.evaluate<{ width: number; clientWidth: number }>(
-    "document.querySelector('.graphiql-query-editor .CodeMirror').CodeMirror.getScrollInfo()",
+  const [width, available] = await page.evaluate<[number, number]>(
+    `[${queryEditor}.getContentWidth(), ${queryEditor}.getLayoutInfo().contentWidth]`,
   );
-  expect(width, 'the width of the instructions').toBeLessThanOrEqual(clientWidth);
+  expect(width, 'the width of the instructions').toBeLessThanOrEqual(available);
   await user.write('{ publicTimeline(first: 1) { edges { node { text author { handle } } } } }');
-  // Each click clears the result pane, so check it first.
-  const hasResponse = async () => {
-    const isShown = (await user.shown()).includes('Hello from before');
-    if (!isShown) await user.press();
-    return isShown;
-  };
-  await eventually(hasResponse, 'the response is shown', 30_000, 200);
+  await user.run();
+  await user.expectShown('Hello from before');
 
   await user.write('subscription { userTimeline(handle: "ada") { node { text } } }');
-  const isConnected = async () => {
-    await user.press();
-    return page.requested.some((url) => url.startsWith('ws://'));
-  };
-  await eventually(isConnected, 'the page opens a WebSocket', 30_000, 500);
+  await user.run();
   await user.expectEvent('Pushed');
 
   const { host } = new URL(starling.url);
@@ -125,13 +112,23 @@ test('behind a path prefix, GraphiQL keeps its headers across a reload, and its 
   expect(JSON.parse(await user.headers())).toEqual(headers);
 
   await user.write('subscription { homeTimeline { node { text } } }');
-  const isConnected = async () => {
-    await user.press();
-    return page.requested.some((url) => url.startsWith('ws://'));
-  };
-  await eventually(isConnected, 'the page opens a WebSocket', 30_000, 500);
+  await user.run();
   await user.expectEvent('Before');
   await page.evaluate("document.querySelector('.graphiql-tab-add').click()");
   await user.expectEvent('After');
+  expect(page.errors).toEqual([]);
+});
+
+test('behind a path prefix, GraphiQL takes an operation from a link, and its workers check it against the schema', async (context) => {
+  if (chromium === undefined) return context.skip(missing);
+  browser = await startBrowser(chromium);
+  const { page } = browser;
+  const link = new URLSearchParams({ query: '{ viewer { wingspan } }', variables: '{ "open": ' });
+  await userOf(page).open(`${proxy.url}/graphiql?${link.toString()}`);
+  const problems = () => page.evaluate<string[]>('__MONACO.editor.getModelMarkers({}).map(({ message }) => message)');
+  await expect
+    .poll(problems, { timeout: 60_000 })
+    .toEqual(expect.arrayContaining([expect.stringContaining('Cannot query field "wingspan"'), 'Value expected']));
+  expect(page.requested.filter((url) => !url.startsWith('data:') && !url.startsWith(`${proxy.url}/`))).toEqual([]);
   expect(page.errors).toEqual([]);
 });

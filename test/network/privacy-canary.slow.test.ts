@@ -311,7 +311,7 @@ describe('on a members-only site', () => {
     for (const route of declaredRoutes) {
       if (
         anonymousRoutes.has(route.replace(/(?<! )\/$/, '')) ||
-        /^(HEAD|OPTIONS)|\.(js|css|woff2|png|svg|md)$|\/(graphiql|machine-room)$/.test(route)
+        /^(HEAD|OPTIONS)|\.(js|css|woff2|ttf|png|svg|md)$|\/(graphiql|machine-room)$/.test(route)
       )
         continue;
       const [method, path] = route.split(' ') as [string, string];

@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
+import { graphiqlScriptOf } from './graphiql-script.ts';
 import { gql } from './graphql-client.ts';
 import { runStarling, startStarling } from './starling-process.ts';
 
@@ -20,6 +21,7 @@ export async function expectToServeSamples(installed: string, dataDirectory: str
 
   const page = await (await fetch(`${node.url}/everyone`)).text();
   const script = /assets\/[\w-]+\.js/.exec(page)![0];
-  for (const path of [script, 'graphiql/graphiql.js']) expect([path, (await fetch(`${node.url}/${path}`)).status]).toEqual([path, 200]);
+  for (const path of [script, await graphiqlScriptOf(node.url)])
+    expect([path, (await fetch(`${node.url}/${path}`)).status]).toEqual([path, 200]);
   expect(await node.stop()).toBe(0);
 }

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { createFreshData } from '../support/fresh-data.ts';
+import { graphiqlScriptOf } from '../support/graphiql-script.ts';
 import { gql, register } from '../support/graphql-client.ts';
 import { upload } from '../support/images.ts';
 import { startStarling } from '../support/starling-process.ts';
@@ -67,7 +68,7 @@ test('the installed program starts and accepts a post', async () => {
   expect(named).toContain('examples/follows.csv');
   for (const file of named) await access(join(installed, file));
   const licenses = (await readFile(join(installed, 'dist', 'licenses.md'), 'utf8')).split('\n## ');
-  for (const bundled of ['fastify', 'graphiql', 'react'])
+  for (const bundled of ['fastify', 'graphiql', 'monaco-editor', 'react'])
     expect(
       licenses.find((section) => section.startsWith(`${bundled} `)),
       bundled,
@@ -79,7 +80,8 @@ test('the installed program starts and accepts a post', async () => {
   const { token } = await register(node.url, 'ada');
   expect(await gql(node.url, post, {}, token)).toMatchObject({ createPost: { post: { text: 'installed' } } });
   expect(await upload(node.url, token)).toMatchObject({ status: 200 });
-  for (const path of ['/everyone', '/graphiql/graphiql.js']) expect([path, (await fetch(node.url + path)).status]).toEqual([path, 200]);
+  for (const path of ['/everyone', `/${await graphiqlScriptOf(node.url)}`])
+    expect([path, (await fetch(node.url + path)).status]).toEqual([path, 200]);
   expect(await node.stop()).toBe(0);
 
   if (process.getuid?.() === 0) {

@@ -1,48 +1,33 @@
-import { createHash } from 'node:crypto';
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import type { FastifyInstance } from 'fastify';
 import { staticRoute } from '../access/routes.ts';
+import { addStaticFiles } from './static-files.ts';
 
-/** The build copies GraphiQL's assets here, so the page loads nothing from third parties. */
-const folder = new URL('../../../dist/graphiql/', import.meta.url);
-const types: Readonly<Record<string, string>> = {
-  'react.js': 'text/javascript',
-  'react-dom.js': 'text/javascript',
-  'graphql-ws.js': 'text/javascript',
-  'graphiql.js': 'text/javascript',
-  'graphiql.css': 'text/css',
-};
+/** The build bundles `web/graphiql` here, so the page loads nothing from third parties. */
+const folder = fileURLToPath(new URL('../../../dist/graphiql/', import.meta.url));
 
-/** Serves the GraphiQL IDE at /graphiql. */
-export function addGraphiqlRoutes(app: FastifyInstance): void {
-  const page = readFileSync(new URL('graphiql.html', import.meta.url), 'utf8');
-  const policy = contentSecurityPolicy(page);
+/** The editor needs inline styles, and its style sheet embeds fonts and images. */
+const policy = [
+  "default-src 'none'",
+  "script-src 'self'",
+  "style-src 'self' 'unsafe-inline'",
+  "img-src 'self' data:",
+  "font-src 'self' data:",
+  "connect-src 'self'",
+  "base-uri 'none'",
+  "form-action 'none'",
+  "frame-ancestors 'none'",
+].join('; ');
+
+/** Serves the GraphiQL IDE at /graphiql, if it has been built. */
+export async function addGraphiqlRoutes(app: FastifyInstance): Promise<void> {
+  const path = join(folder, 'index.html');
+  if (!existsSync(path)) return;
+  const page = readFileSync(path, 'utf8');
   app.get('/graphiql', staticRoute, (_, reply) =>
-    reply.header('content-security-policy', policy).type('text/html; charset=utf-8').send(page),
+    reply.headers({ 'content-security-policy': policy, 'cache-control': 'no-cache' }).type('text/html; charset=utf-8').send(page),
   );
-  for (const [name, type] of Object.entries(types)) {
-    // Loaded on first request, because most nodes never serve it.
-    let content: Buffer | undefined;
-    app.get(`/graphiql/${name}`, staticRoute, (_, reply) => {
-      content ??= readFileSync(new URL(name, folder));
-      return reply.type(`${type}; charset=utf-8`).header('cache-control', 'public, max-age=3600').send(content);
-    });
-  }
-}
-
-/** Allows our own script files, and the inline script by its hash. The editor needs inline styles. */
-function contentSecurityPolicy(page: string): string {
-  const script = /<script>([\s\S]*?)<\/script>/.exec(page)?.[1] ?? '';
-  const hash = createHash('sha256').update(script).digest('base64');
-  return [
-    "default-src 'none'",
-    `script-src 'self' 'sha256-${hash}'`,
-    "style-src 'self' 'unsafe-inline'",
-    "img-src 'self' data:",
-    "font-src 'self' data:",
-    "connect-src 'self'",
-    "base-uri 'none'",
-    "form-action 'none'",
-    "frame-ancestors 'none'",
-  ].join('; ');
+  await app.register((files) => addStaticFiles(files, folder));
 }

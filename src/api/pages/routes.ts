@@ -1,6 +1,5 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
-import { fastifyStatic } from '@fastify/static';
+import { join } from 'node:path';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { httpStatusOf } from '../../gateway/errors.ts';
 import { publicUrlOf } from '../../gateway/http/client-info.ts';
@@ -15,6 +14,7 @@ import { createSitePage, type PageContent } from './site-page.ts';
 import type { Routes } from '../../gateway/http/server.ts';
 import type { Context, NetworkServices } from '../../network/model/context.ts';
 import { createNetworkContext } from '../context.ts';
+import { addStaticFiles } from './static-files.ts';
 import { postPage } from './post.ts';
 import { profilePage } from './profile.ts';
 import { readPrivacyFacts } from '../../network/instance/about/privacy-facts.ts';
@@ -208,23 +208,6 @@ export async function addSiteRoutes(
     const accepted = (headers['accept-language'] ?? '').split(/[\s,;]+/).map(languageOfTag);
     return { ...site, language: accepted.find(Boolean) ?? site.language };
   }
-}
-
-async function addStaticFiles(files: FastifyInstance, folder: string): Promise<void> {
-  files.addHook('onRoute', (route) => void (route.config = { ...route.config, ...staticRoute.config }));
-  await files.register(fastifyStatic, {
-    root: resolve(folder),
-    // Register only the files that exist at startup, which rules out path traversal.
-    wildcard: false,
-    index: false,
-    globIgnore: ['**/*.{html,br,gz}'],
-    preCompressed: true,
-    cacheControl: false,
-    decorateReply: false,
-    // Asset file names contain a content hash.
-    setHeaders: (reply, path) =>
-      void reply.header('cache-control', dirname(path).endsWith('assets') ? 'public, max-age=31536000, immutable' : 'no-cache'),
-  });
 }
 
 /** The redirect is relative, so it works behind a path prefix. */

@@ -7,6 +7,7 @@ import { createGateway } from '../../../src/gateway/http/server.ts';
 import { createSchema } from '../../../src/gateway/graphql/schema.ts';
 import { limits } from '../../../src/config/limits.ts';
 import { createManualClock } from '../../support/manual-clock.ts';
+import { graphiqlScriptOf } from '../../support/graphiql-script.ts';
 import { eventually } from '../../support/wait-for.ts';
 import { startSystem, type System } from './system.ts';
 import { compiledAfter } from '../../../src/gateway/graphql/compiled-operations.ts';
@@ -430,14 +431,14 @@ describe('the HTTP server', () => {
     const response = await fetch(`${system.url}/graphiql`);
     expect(response.status).toBe(200);
     const policy = response.headers.get('content-security-policy')!;
-    expect(policy).toMatch(/^default-src 'none'; script-src 'self' 'sha256-[A-Za-z0-9+/]{43}='; /);
+    expect(policy).toMatch(/^default-src 'none'; script-src 'self'; /);
     const page = await response.text();
-    const linked = [...page.matchAll(/(?:src|href)="(graphiql\/[^"]+)"/g)].map(([, path]) => path);
-    expect(linked).toHaveLength(5);
+    const linked = [...page.matchAll(/(?:src|href)="\.\/(graphiql\/[^"]+)"/g)].map(([, path]) => path);
+    expect(linked).toEqual(expect.arrayContaining([expect.stringMatching(/\.js$/), expect.stringMatching(/\.css$/)]));
     expect(page).not.toMatch(/(?:src|href)="(?:https?:|\/)/);
     for (const path of linked) {
       const file = await fetch(`${system.url}/${path}`);
-      expect([path, file.status, (await file.arrayBuffer()).byteLength > 1_000]).toEqual([path, 200, true]);
+      expect([path, file.status, (await file.arrayBuffer()).byteLength > 0]).toEqual([path, 200, true]);
     }
   });
 
@@ -488,11 +489,12 @@ test('closes a connection whose client does not read the response', async () => 
     },
   });
   const { port } = await gateway.listen({ host: '127.0.0.1', port: 0 });
+  const script = await graphiqlScriptOf(system.url);
   const accepted = once(httpServer!, 'connection');
   const client = connect(port, '127.0.0.1').pause();
   await accepted;
   // The responses exceed the kernel's socket buffers.
-  client.write('GET /graphiql/graphiql.js HTTP/1.1\r\nHost: x\r\n\r\n'.repeat(50));
+  client.write(`GET /${script} HTTP/1.1\r\nHost: x\r\n\r\n`.repeat(50));
   const connections = () => new Promise((resolve) => httpServer!.getConnections((_, count) => resolve(count)));
   await eventually(async () => (await connections()) === 0, 'the client is cut off');
   client.destroy();
