@@ -129,7 +129,7 @@ test('a backup of damaged state tables has every post and image, and never enter
   expect(output).toContain('1 image and 0 sessions');
   expect(output).toMatch(/the database is damaged.*starling.addresses.*NOT SOUND/s);
   await untilMetric(second.url, 'starling_backup_failing 1');
-  expect(await run(1, 'status')).toMatch(/last sound backup +none recorded.*its full backup +not complete yet/s);
+  expect(await run(1, 'status')).toMatch(/last sound backup +none recorded.*its full backup +none known/s);
   await second.stop();
 
   const restored = join(data, '../restored');
