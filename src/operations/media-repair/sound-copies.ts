@@ -7,6 +7,7 @@ import type { MediaKey } from '../../media/store/media-store.ts';
 import { imageIdOf, type ExpectedFile } from '../../network/instance/media/expected-files.ts';
 import { exists } from '../../platform/disk/exists.ts';
 import { digest } from '../backup/manifest.ts';
+import { salvageEntries } from '../backup/salvage-entries.ts';
 import { digestsName, toEntryName } from '../backup/saved-images.ts';
 import { unpack } from '../backup/unpack.ts';
 import { isDamagedBackup } from '../continuous-backup/format/full-backups.ts';
@@ -15,7 +16,6 @@ import type { Series } from '../continuous-backup/format/series.ts';
 import { downloadFile } from '../continuous-backup/read/media.ts';
 import { collect, UnreadableFile } from '../continuous-backup/store/backup-store.ts';
 import type { OperationContext } from '../runtime/context.ts';
-import { salvageEntries } from './salvage-entries.ts';
 
 export interface Search {
   /** If an upload's checksum was lost with the database, the backup's own has to do. Only a missing file is wanted in that case. */

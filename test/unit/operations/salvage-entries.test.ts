@@ -2,7 +2,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { pack } from '../../../src/operations/backup/archive.ts';
-import { salvageEntries } from '../../../src/operations/media-repair/salvage-entries.ts';
+import { salvageEntries } from '../../../src/operations/backup/salvage-entries.ts';
 import { seededRandom } from '../../../src/platform/random.ts';
 import { seedsToRun } from '../../support/seeds.ts';
 import { tempDir } from '../../support/temp-dir.ts';
