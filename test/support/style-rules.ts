@@ -85,7 +85,7 @@ const allowedImporters: Readonly<Record<string, readonly string[]>> = {
   'http-message-signatures': ['src/network/federation/protocol/signatures'],
   'structured-headers': ['src/network/federation/protocol/signatures'],
   yazl: ['src/network/integration/export/zip.ts'],
-  tar: ['src/operations/backup', 'src/operations/media-repair/salvage-entries.ts'],
+  tar: ['src/operations/backup'],
   '@opentelemetry/api': ['src/platform/tracing'],
   '@opentelemetry/core': ['src/platform/tracing'],
   '@opentelemetry/exporter-trace-otlp-http': ['src/platform/tracing'],
