@@ -2,14 +2,11 @@ import { GraphQLError, NoFragmentCyclesRule, parse, specifiedRules, validate, ty
 import { LRUCache } from 'lru-cache';
 import { apiError } from '../errors.ts';
 import { limits } from '../../config/limits.ts';
-import { noSkippedSubscriptionField } from './subscription-rule.ts';
 import { measure, type QueryAnalysis } from './measure.ts';
 import { checkShape } from './query-limits.ts';
 
 /** The size of the document cache. Applications use few documents, and ad hoc queries must not exhaust memory. */
 export const cachedDocumentsMax = 128;
-
-const rules = [...specifiedRules, noSkippedSubscriptionField];
 
 /** A parsed document within the depth and alias limits. Complexity depends on the variables, so `checkComplexity` runs per request. */
 export interface ParsedDocument {
@@ -70,6 +67,6 @@ function parseAndMeasure(schema: GraphQLSchema, source: string): Prepared {
 
 function validateParsed(schema: GraphQLSchema, document: Prepared): Prepared {
   if ('errors' in document) return document;
-  const errors = validate(schema, document.document, rules, { maxErrors: 10 });
+  const errors = validate(schema, document.document, specifiedRules, { maxErrors: 10 });
   return errors.length > 0 ? { errors } : document;
 }

@@ -21,7 +21,7 @@ import type { Logger } from '../logger.ts';
 import type { Provider } from './host-provider.ts';
 import type { Attributes } from './tracer.ts';
 
-/** The exporters and the resource detectors read the other `OTEL_*` variables itself. */
+/** The exporters and the resource detectors read the other `OTEL_*` variables themselves. */
 export interface OtlpSettings {
   readonly protocol: 'http/protobuf' | 'http/json';
   readonly tls: Readonly<Record<'ca' | 'cert' | 'key', Buffer | undefined>>;

@@ -350,7 +350,7 @@ test.each([
   'subscription { ...f } fragment f on Subscription { homeTimeline @skip(if: true) { cursor } }',
 ])('rejects @skip and @include on the root field of a subscription: %s', async (query) => {
   expect(await responseTo(subscribe('1', query))).toEqual(
-    failure('BAD_USER_INPUT', 'The root field of a subscription cannot use @skip or @include.'),
+    failure('BAD_USER_INPUT', 'Anonymous Subscription must not use `@skip` or `@include` directives in the top level selection.'),
   );
 });
 
