@@ -1,4 +1,3 @@
-import { setMaxListeners } from 'node:events';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { commitsPerBatchMax } from '../../src/events/batches.ts';
 import {
@@ -60,7 +59,6 @@ export function eventLogContract(name: string, createLog: () => Promise<LogUnder
       fixture = await createLog();
       log = fixture.log;
       ending = new AbortController();
-      setMaxListeners(100, ending.signal);
     });
     afterEach(async () => {
       ending.abort();

@@ -1,4 +1,3 @@
-import { setMaxListeners } from 'node:events';
 import type { CommandRecord, PushRecord } from '../../src/operations/verify/records.ts';
 import { seededRandom, type Random } from '../../src/platform/random.ts';
 import { openLivePage, pause, type LivePage } from './live-page.ts';
@@ -41,7 +40,6 @@ export interface LoadOptions {
 export function startLoad(options: LoadOptions): Load {
   const stopping = new AbortController();
   const closing = new AbortController();
-  setMaxListeners(0, stopping.signal, closing.signal);
   const waiting = new Map<RetryingClient, number>();
   const handles = Array.from({ length: options.clients }, (_, index) => `load_${options.seed}_${index}`);
   let longest = 0;

@@ -1,4 +1,3 @@
-import { setMaxListeners } from 'node:events';
 import type { Clock } from '../../platform/clock.ts';
 import { limits } from '../../config/limits.ts';
 import type { Logger } from '../../platform/logger.ts';
@@ -107,7 +106,7 @@ class Cluster {
   readonly table: MemberTable;
   readonly listeners = new Set<() => void>();
   /** Aborted, and replaced, at each change. */
-  change = newChange();
+  change = new AbortController();
   lastBroadcastAt = -Infinity;
   readonly #ports: MembershipPorts;
   readonly #limitLog: ReturnType<typeof createLogLimiter>;
@@ -200,7 +199,7 @@ class Cluster {
     const { roles } = this.#ports.node;
     this.table.assignShards(acceptsCommands({ roles, phase: this.own.phase, deaf: this.own.isDeaf }));
     const before = this.change;
-    this.change = newChange();
+    this.change = new AbortController();
     before.abort();
     for (const listener of this.listeners) listener();
   }
@@ -210,11 +209,4 @@ class Cluster {
     const now = this.#ports.clock.monotonicMs();
     return { monotonicMs: clocks.monotonicMs - now, wallMs: clocks.wallMs - now };
   }
-}
-
-/** Disables the listener leak warning, because every command that is waiting to retry listens to this signal. */
-function newChange(): AbortController {
-  const change = new AbortController();
-  setMaxListeners(0, change.signal);
-  return change;
 }

@@ -28,7 +28,14 @@ const repair: CommandModule = {
     const location = args.text['from'];
     const from = location === undefined ? config.backupTo : parseBackupLocation(location, config);
     const options = { from, giveUp: args.switches.has('give-up') };
-    const { checked, repaired, givenUp, remaining, unread } = await doOperation(repairMediaOperation, options, {
+    // A server of the previous release reports no `unread`.
+    const {
+      checked,
+      repaired,
+      givenUp,
+      remaining,
+      unread = [],
+    } = await doOperation(repairMediaOperation, options, {
       config,
       beforeTemporaryNode,
     });

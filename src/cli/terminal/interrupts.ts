@@ -1,4 +1,3 @@
-import { setMaxListeners } from 'node:events';
 import type { Clock } from '../../platform/clock.ts';
 import type { Terminal } from './terminal.ts';
 
@@ -15,8 +14,6 @@ const stopSignals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
 export function watchInterrupts(terminal: Terminal, clock: Clock): Interrupts {
   const controller = new AbortController();
-  // An import adds one listener for each command in flight.
-  setMaxListeners(0, controller.signal);
   let first: number | undefined;
   const onSignal = (name: NodeJS.Signals): void => {
     if (first === undefined) {

@@ -1,4 +1,3 @@
-import { setMaxListeners } from 'node:events';
 import { parseHeartbeat } from '../../actors/cluster/heartbeat.ts';
 import type { MembersView } from '../../actors/cluster/members.ts';
 import { MemberTable } from '../../actors/cluster/member-table.ts';
@@ -21,7 +20,6 @@ interface Ports {
 export function mirrorMembership({ nodeId, transport, space, clock }: Ports): Promise<MembersView> {
   const table = new MemberTable({ id: 'only listens', clockOffset: readClocks(clock) });
   const never = new AbortController().signal;
-  setMaxListeners(0, never);
   const view: MembersView = {
     members: () => table.others(readClocks(clock)),
     ownerOf: (shard) => table.ownerOf(shard),

@@ -1,4 +1,3 @@
-import { setMaxListeners } from 'node:events';
 import { rm } from 'node:fs/promises';
 import { type Socket, createServer } from 'node:net';
 import type { Logger } from '../../platform/logger.ts';
@@ -61,8 +60,6 @@ export async function serveControl(path: string, runOperation: RunOperation, opt
 async function handleConnection(socket: Socket, runOperation: RunOperation, stopping: AbortSignal, logger: Logger): Promise<void> {
   const disconnected = new AbortController();
   const signal = AbortSignal.any([disconnected.signal, stopping]);
-  // An import adds one abort listener for each command in flight.
-  setMaxListeners(0, signal);
   socket.on('error', () => disconnected.abort());
   socket.once('close', () => disconnected.abort());
   let needsDrain = false;

@@ -1,4 +1,3 @@
-import { setMaxListeners } from 'node:events';
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 import type { Clock } from '../../platform/clock.ts';
 import { seededRandom, type Random } from '../../platform/random.ts';
@@ -81,7 +80,6 @@ export async function runLoad(
 ): Promise<LoadResult> {
   const { clock, signal } = ports;
   const closing = new AbortController();
-  setMaxListeners(0, closing.signal, signal);
   const measurements = new Measurements();
   const handles = Array.from({ length: options.users }, (_, index) => `load_${options.seed}_${index}`);
   const { first, count } = options.part;

@@ -14,7 +14,7 @@ import { isDamagedBackup } from '../continuous-backup/format/full-backups.ts';
 import { scanMedia } from '../continuous-backup/format/media-files.ts';
 import type { Series } from '../continuous-backup/format/series.ts';
 import { downloadFile } from '../continuous-backup/read/media.ts';
-import { collect, UnreadableFile } from '../continuous-backup/store/backup-store.ts';
+import { UnreadableFile } from '../continuous-backup/store/backup-store.ts';
 import type { OperationContext } from '../runtime/context.ts';
 
 export interface Search {
@@ -88,7 +88,7 @@ async function* downloadCopies({ address, store }: Series, { wanted, folder, ope
     }
     const path = join(folder, toEntryName(key));
     // With a listing for each image, a folder that cannot be read hides no other.
-    const copies = await collect(scanMedia(store, imageIdOf(key))).catch((cause: unknown) => passOver(key, cause));
+    const copies = await Array.fromAsync(scanMedia(store, imageIdOf(key))).catch((cause: unknown) => passOver(key, cause));
     report({ phase: 'downloading the media', done: (done += 1), total: wanted.length, unit: 'files' });
     for (const copy of copies ?? []) {
       if (copy.key !== key || copy.sha256 !== (expected ?? copy).sha256) continue;

@@ -14,7 +14,6 @@ import {
 import { snapshotOf } from '../../../src/operations/continuous-backup/format/names.ts';
 import { findChain, findChains } from '../../../src/operations/continuous-backup/format/chains.ts';
 import { checkBackupSetting } from '../../../src/operations/continuous-backup/setting.ts';
-import { collect } from '../../../src/operations/continuous-backup/store/backup-store.ts';
 import { openFolderStore } from '../../../src/operations/continuous-backup/store/folder-store.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 
@@ -39,7 +38,7 @@ test('a full backup counts only once all its parts are written', async () => {
   };
   await expect(putFullBackup(failing, full, { file, mediaIds: [] }, 4)).rejects.toThrow('gone');
   expect(await listFullBackups(store)).toEqual([]);
-  expect(await listIncompleteFiles(store)).toEqual(await collect(store.list('')));
+  expect(await listIncompleteFiles(store)).toEqual(await Array.fromAsync(store.list('')));
 
   await putFullBackup(store, full, { file, mediaIds: [] }, 4);
   expect([await listFullBackups(store), await listIncompleteFiles(store)]).toEqual([[full], []]);
@@ -53,7 +52,7 @@ test('a folder refuses content that differs from its checksum, or that would tak
   const content = { ...(await prepareContent(streamOf('sound'))), read: streamOf('sou') };
   await expect(openFolderStore(folder, {}).put('a/b', content)).rejects.toThrow('changed while it was being copied');
   await expect(openFolderStore(folder, { reservedBytes: 2 ** 60 }).put('a/b', Buffer.from('x'))).rejects.toThrow('nearly full');
-  expect(await collect(openFolderStore(folder, {}).list(''))).toEqual([]);
+  expect(await Array.fromAsync(openFolderStore(folder, {}).list(''))).toEqual([]);
 });
 
 test('a disk that hangs leaves I/O threads for the server, and does not hold up a shutdown', async () => {

@@ -1,5 +1,4 @@
 import type { KeyObject } from 'node:crypto';
-import { setMaxListeners } from 'node:events';
 import { limits } from '../../../config/limits.ts';
 import type { Clock } from '../../../platform/clock.ts';
 import {
@@ -69,7 +68,6 @@ export class FederationClient {
     this.#http = parent ? parent.#http : createGuardedClient(options.clock, options);
     this.#userAgent = parent ? parent.#userAgent : `Starling/${readVersion().version} (+${options.origin}/)`;
     this.#closing = parent ? parent.#closing : new AbortController();
-    setMaxListeners(0, this.#closing.signal);
   }
 
   /** Returns a client that shares this one's connections. */

@@ -5,7 +5,7 @@ import { limits } from '../../../config/limits.ts';
 import type { Digest } from '../../../media/digest.ts';
 import { prepareContent } from '../../../media/store/content.ts';
 import { OperationFailed } from '../../runtime/operation-failed.ts';
-import { collect, ifUnreadable, type BackupStore } from '../store/backup-store.ts';
+import { ifUnreadable, type BackupStore } from '../store/backup-store.ts';
 import { putLines, readLines } from './gzip.ts';
 import { putJson, readJson } from './json.ts';
 import { listSnapshots, type Snapshot } from './names.ts';
@@ -65,7 +65,7 @@ export async function* salvageFullBackup(
 ): AsyncGenerator<string> {
   const { parts } = (await readJson<{ parts: Digest[] }>(store, indexName(full)).catch(ifUnreadable)) ?? {};
   if (parts === undefined) yield indexName(full);
-  const count = parts?.length ?? (await collect(store.list(`${fullFolder(full)}part-`))).length;
+  const count = parts?.length ?? (await Array.fromAsync(store.list(`${fullFolder(full)}part-`))).length;
   for (let index = 0; index < count; index += 1) {
     const sha256 = await readPart(store, partName(full, index), write);
     if (parts && sha256 !== parts[index]!.sha256) yield partName(full, index);
@@ -84,7 +84,7 @@ async function readPart(store: BackupStore, name: string, write: (chunk: Buffer)
 
 /** Compares only their sizes. */
 export async function hasAllParts(store: BackupStore, full: Snapshot): Promise<boolean> {
-  const sizes = new Map(await collect(store.listSizes(fullFolder(full))));
+  const sizes = new Map(await Array.fromAsync(store.listSizes(fullFolder(full))));
   const index = await readJson<{ parts: Digest[] }>(store, indexName(full));
   return index?.parts.every(({ bytes }, at) => sizes.get(partName(full, at)) === bytes) ?? false;
 }
@@ -97,11 +97,11 @@ export const readMediaList = (store: BackupStore, full: Snapshot): Promise<strin
 
 /** The index comes first, so that a deletion in this order never leaves a backup that looks complete. */
 export async function listFilesOf(store: BackupStore, full: Snapshot): Promise<string[]> {
-  return [...new Set([indexName(full), ...(await collect(store.list(fullFolder(full))))])];
+  return [...new Set([indexName(full), ...(await Array.fromAsync(store.list(fullFolder(full))))])];
 }
 
 /** What an interrupted upload or deletion has left. */
 export async function listIncompleteFiles(store: BackupStore): Promise<string[]> {
-  const names = new Set(await collect(store.list('full/')));
+  const names = new Set(await Array.fromAsync(store.list('full/')));
   return [...names].filter((name) => !names.has(name.replace(/[^/]*$/, 'backup.json')));
 }

@@ -1,6 +1,6 @@
 import type { StoreAddress } from '../../../config/addresses/media-store.ts';
 import type { Random } from '../../../platform/random.ts';
-import { collect, ifUnreadable, type BackupStore } from '../store/backup-store.ts';
+import { ifUnreadable, type BackupStore } from '../store/backup-store.ts';
 import { openBackupStore, subfolder, type StoreOptions } from '../store/open-store.ts';
 import { listFullBackups } from './full-backups.ts';
 import { putJson, readJson } from './json.ts';
@@ -47,7 +47,9 @@ export function openSeries(location: StoreAddress, name: string, options: StoreO
 
 /** Newest first. Other folders are ignored, so a location can be shared with other data. */
 export async function listSeries(location: StoreAddress, options: StoreOptions): Promise<Series[]> {
-  const names = (await collect(openBackupStore(location, options).listFolders())).filter((name) => RegExp(`^${seriesPattern}$`).test(name));
+  const names = (await Array.fromAsync(openBackupStore(location, options).listFolders())).filter((name) =>
+    RegExp(`^${seriesPattern}$`).test(name),
+  );
   return names.toSorted((a, b) => b.localeCompare(a)).map((name) => openSeries(location, name, options));
 }
 

@@ -51,15 +51,9 @@ export const temporaryFolder = 'tmp/';
 
 export async function readWhole(store: BackupStore, name: string): Promise<Buffer | undefined> {
   const content = await store.open(name);
-  return content && Buffer.concat(await collect(content));
+  return content && Buffer.concat(await Array.fromAsync(content));
 }
 
 export async function deleteAll(store: BackupStore, start: string): Promise<void> {
-  for (const name of await collect(store.list(start))) await store.delete(name);
-}
-
-export async function collect<T>(items: AsyncIterable<T>): Promise<T[]> {
-  const all: T[] = [];
-  for await (const item of items) all.push(item);
-  return all;
+  for (const name of await Array.fromAsync(store.list(start))) await store.delete(name);
 }

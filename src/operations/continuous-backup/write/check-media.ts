@@ -4,7 +4,6 @@ import { readProgress, type MediaCheck } from '../../../network/instance/continu
 import { findExpectedFiles } from '../../../network/instance/media/expected-files.ts';
 import { storeAt } from '../../../media/storage.ts';
 import { prepareContent } from '../../../media/store/content.ts';
-import { collect } from '../store/backup-store.ts';
 import { mediaName, scanMedia, type MediaFile } from '../format/media-files.ts';
 import type { Claim } from './claim.ts';
 import { startPass } from './pass.ts';
@@ -55,7 +54,7 @@ export function createMediaChecker({ database, clock, logger, media }: Continuou
 
   async function* chooseShare(): AsyncGenerator<MediaFile> {
     // The copier replaces files of the wrong size.
-    const files = (await collect(scanMedia(store))).filter(({ isWhole }) => isWhole).toSorted((a, b) => (a.key < b.key ? -1 : 1));
+    const files = (await Array.fromAsync(scanMedia(store))).filter(({ isWhole }) => isWhole).toSorted((a, b) => (a.key < b.key ? -1 : 1));
     const total = files.reduce((sum, { bytes }) => sum + bytes, 0);
     let budget = Math.max(limits.backupMediaCheckBytesMin, total / limits.backupMediaCheckDays);
     const { after } = progress!;

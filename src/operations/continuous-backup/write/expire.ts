@@ -5,7 +5,6 @@ import { mediaName, scanMedia, type MediaFile } from '../format/media-files.ts';
 import type { Snapshot } from '../format/names.ts';
 import { scanSegments, segmentName } from '../format/segments.ts';
 import { listStateCopies, stateName } from '../format/state-copies.ts';
-import { collect } from '../store/backup-store.ts';
 import type { Claim } from './claim.ts';
 import { listUsedMedia } from './media.ts';
 import type { Pass } from './pass.ts';
@@ -28,7 +27,7 @@ export async function expireBackups(source: ContinuousSource, claim: Claim, soun
   const oldest = all.findLast((full) => !expired.includes(full)) ?? sound;
   // In each list, the oldest files come first, because their locks end first.
   const lists: (() => Promise<string[]>)[] = [
-    async () => (await collect(scanSegments(store))).filter(({ last }) => last.commit <= oldest.mark.commit).map(segmentName),
+    async () => (await Array.fromAsync(scanSegments(store))).filter(({ last }) => last.commit <= oldest.mark.commit).map(segmentName),
     async () =>
       (await listStateCopies(store))
         .filter(({ time }) => time < oldest.time)

@@ -3,7 +3,7 @@ import { unlessDamaged } from '../../../network/instance/damage/damage.ts';
 import { formatMinute } from '../../../text/minute.ts';
 import { isInLog } from '../format/names.ts';
 import { listSeries, readRecord, recordName, summarize, type Series, type SeriesSummary } from '../format/series.ts';
-import { collect, temporaryFolder } from '../store/backup-store.ts';
+import { temporaryFolder } from '../store/backup-store.ts';
 import { isOfSite, type Claim } from './claim.ts';
 import { isExpired } from './expire.ts';
 import type { Pass } from './pass.ts';
@@ -46,7 +46,7 @@ export async function deleteSeries({ name, store }: Series, pass: Pass): Promise
   let isEmpty = true;
   // Within a full backup, the index sorts first.
   for (const folder of ['full/', 'commits/', 'state/', 'media/', temporaryFolder]) {
-    const files = (await collect(store.list(folder))).toSorted();
+    const files = (await Array.fromAsync(store.list(folder))).toSorted();
     if (
       !(await pass.each(
         'delete the expired file',

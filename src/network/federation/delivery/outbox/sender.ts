@@ -1,4 +1,3 @@
-import { setMaxListeners } from 'node:events';
 import { limits } from '../../../../config/limits.ts';
 import { newCommandId } from '../../../../events/ids.ts';
 import { createLogLimiter } from '../../../../platform/log-limiter.ts';
@@ -49,7 +48,6 @@ export class OutboxSender {
     this.#queue = new OutboxQueue(services.database, newCommandId(services.random));
     this.#write = createWriter(services, publishers);
     this.#logRateLimited = createLogLimiter(services.clock);
-    setMaxListeners(0, this.#stopping.signal);
   }
 
   /** Returns a function that stops it. */

@@ -1,4 +1,3 @@
-import { setMaxListeners } from 'node:events';
 import { utimes } from 'node:fs/promises';
 import { limits } from '../../../../config/limits.ts';
 import type { UserId } from '../../../../events/ids.ts';
@@ -49,7 +48,6 @@ export function createTranscoder(ports: TranscoderPorts, decoder: Decoder, ffmpe
   // One for each user, so that nobody can occupy them all.
   const turns = createSlots('transcoding', { all: limits.transcodesAtOnceMax, each: 1 }, siblings);
   const probes = new Semaphore(1);
-  setMaxListeners(0, stopping);
   let found: Promise<Ffmpeg | undefined> | undefined;
 
   /** ffmpeg is examined on first use, which keeps it out of the startup time. */
