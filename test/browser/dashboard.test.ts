@@ -1,6 +1,7 @@
 import { readFile, rename } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
+import pg from 'pg';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { findBrowser, startBrowser, type Browser } from '../support/browser.ts';
 import { gql } from '../support/graphql-client.ts';
@@ -37,6 +38,15 @@ afterAll(async () => {
   await endOrphans(directory.path);
   await directory.remove();
 });
+
+async function endConnections(socketFolder: string): Promise<void> {
+  const client = new pg.Client({ host: socketFolder, user: 'starling', database: 'postgres' });
+  await client.connect();
+  await client.query(
+    `select pg_terminate_backend(pid) from pg_stat_activity where backend_type = 'client backend' and pid <> pg_backend_pid()`,
+  );
+  await client.end();
+}
 
 test('shows an operator the nodes, shard owners and a post trace, behind a proxy with a path prefix', async (context) => {
   if (chromium === undefined) return context.skip('no Chromium on PATH: install the package chromium to run this');
@@ -90,4 +100,12 @@ test('shows an operator the nodes, shard owners and a post trace, behind a proxy
 
   // The 401 and 403 responses from before the login are expected.
   expect(page.errors.filter((each) => !/40[13]/.test(each))).toEqual([]);
+
+  // Without its database, the gateway cannot check the operator's session.
+  await rename(join(data, 'postgres/socket'), join(data, 'postgres/away'));
+  await endConnections(join(data, 'postgres/away'));
+  await page.evaluate("document.body.textContent = ''; location.reload()");
+  await eventually(async () => /Needs attention[\s\S]+database is not responding/.test(await shown()), 'the database is named', 90_000);
+  expect(await shown()).not.toContain('gateway is not responding');
+  await rename(join(data, 'postgres/away'), join(data, 'postgres/socket'));
 });

@@ -18,7 +18,13 @@ export function Dashboard() {
   if (accessError.value !== null) return <AccessDenied message={accessError.value} />;
   const current = state.value;
   if (current === null)
-    return <main class="notice">{isDisconnected.value ? <p role="status">{disconnectedText}</p> : <p>{t('dashboard.loading')}</p>}</main>;
+    return findings.value.length > 0 ? (
+      <main class="dashboard">
+        <Findings findings={findings.value} />
+      </main>
+    ) : (
+      <main class="notice">{isDisconnected.value ? <p role="status">{disconnectedText}</p> : <p>{t('dashboard.loading')}</p>}</main>
+    );
   const ofKind = (kind: string): readonly Rate[] => current.rates.filter((rate) => rate.kind === kind);
   return (
     <main class="dashboard">

@@ -1,6 +1,7 @@
 import { computed, signal } from '@preact/signals';
-import { ApiError, execute } from '../base/api.ts';
+import { execute, type ApiError } from '../base/api.ts';
 import { subscribe } from '../base/live.ts';
+import { rootUrl } from '../base/urls.ts';
 import {
   throughputSubscription,
   systemStateQuery,
@@ -44,7 +45,7 @@ export const pictures = signal<PictureStatus | null>(null);
 export const findings = signal<readonly Finding[]>([]);
 export const backups = signal<BackupStatus | null>(null);
 export const accessError = signal<string | null>(null);
-/** Whether the last poll failed. */
+/** Whether the last poll got no response. */
 export const isDisconnected = signal(false);
 
 export function start(): void {
@@ -62,7 +63,10 @@ export function start(): void {
     pictures.value = (await execute(pictureStatusQuery)).machineRoom.pictures;
   });
   void poll(5_000, async () => {
-    const { machineRoom } = await execute(healthQuery);
+    const { machineRoom } = await execute(healthQuery).catch(async (error: unknown) => {
+      findings.value = await readPublicProblems();
+      throw error;
+    });
     findings.value = machineRoom.findings;
     backups.value = machineRoom.backups;
   });
@@ -72,6 +76,14 @@ export function start(): void {
   });
 }
 
+/** Without its database, a gateway cannot check who is an operator. Anyone may ask why it is not ready. */
+async function readPublicProblems(): Promise<Finding[]> {
+  const readiness = await fetch(new URL('readyz', rootUrl))
+    .then((response) => response.json() as Promise<{ readonly problems?: readonly string[] }>)
+    .catch(() => undefined);
+  return (readiness?.problems ?? []).map((text) => ({ level: 'PROBLEM', text }));
+}
+
 /** Polls until the server denies access. */
 async function poll(intervalMs: number, load: () => Promise<void>): Promise<void> {
   while (accessError.peek() === null) {
@@ -79,8 +91,9 @@ async function poll(intervalMs: number, load: () => Promise<void>): Promise<void
       await load();
       isDisconnected.value = false;
     } catch (error) {
-      if (error instanceof ApiError && (error.code === 'FORBIDDEN' || error.code === 'UNAUTHENTICATED')) accessError.value = error.message;
-      isDisconnected.value = true;
+      const { code, message } = error as ApiError;
+      if (code === 'FORBIDDEN' || code === 'UNAUTHENTICATED') accessError.value = message;
+      isDisconnected.value = code === 'OFFLINE';
     }
     await new Promise((resolve) => setTimeout(resolve, intervalMs));
   }
