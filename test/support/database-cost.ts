@@ -52,6 +52,8 @@ const backgroundStatements = [
   /^select id from trackers\.trackers where exists/,
   /^select defined\.id as "trackerId"/,
   /^\s*\(select muter as owner/,
+  /\bstarling\.damage\b/,
+  /from starling\.uploads where files is null/,
   /ends_at::float8 as due/,
   /^with found as \(select token_hash, user_id, expires_at/,
 ];

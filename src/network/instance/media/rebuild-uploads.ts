@@ -1,3 +1,4 @@
+import { limits } from '../../../config/limits.ts';
 import type { EventLog } from '../../../events/event-log.ts';
 import { unpackPosition } from '../../../events/position.ts';
 import type { GatewayServices } from '../../../gateway/context.ts';
@@ -59,21 +60,21 @@ async function scanStoreOnce(database: Database, store: MediaStore, signal: Abor
 
 /** The original checksums are lost, so the new ones reveal only damage that happens from now on. */
 async function completeRows({ database, log }: Ports, store: MediaStore, signal: AbortSignal): Promise<void> {
+  const missing: Damage[] = [];
   for (let after = ''; ;) {
     const rows = await database.query<{ id: string; place: string | null }>({
       text: `select id, (select min(place) from ${live}.picture_uses uses where uses.id = uploads.id and ${isLastingUse('uses')}) as place
         from starling.uploads where files is null and state <> 'going' and id > $1 order by id limit ${imagesPerBatch}`,
       values: [after],
     });
-    if (rows.length === 0) return;
-    const missing: Damage[] = [];
+    if (rows.length === 0) return reportDamage(database, missing);
     const complete: MediaKey[] = [];
     for (const { id, place } of rows) {
       signal.throwIfAborted();
       const files: { [Name in Variant]?: { bytes: number; sha256: string } } = {};
       for await (const { key, variant, found } of readFiles(store, [id], signal))
         if (found) files[variant] = { bytes: found.bytes, sha256: found.sha256 };
-        else if (place !== null) missing.push(missingFile(key));
+        else if (place !== null && missing.length < limits.damagePerPartMax) missing.push(missingFile(key));
       if (!files.original || !files.small) continue;
       complete.push(`${id}.original`, `${id}.small`);
       const commit = place === null ? undefined : await log.commitAt(unpackPosition(log.id, place));
@@ -83,8 +84,7 @@ async function completeRows({ database, log }: Ports, store: MediaStore, signal:
         values: [id, image ? JSON.stringify(image) : null, JSON.stringify(files), files.original.bytes + files.small.bytes],
       });
     }
-    await clearMediaDamage(database, complete);
-    await reportDamage(database, missing);
+    if (complete.length > 0) await clearMediaDamage(database, complete);
     after = rows.at(-1)!.id;
   }
 }
