@@ -55,7 +55,7 @@ function kindOf(header: readonly string[], first: ListRow | undefined): AccountL
 
 /** An unfamiliar name gets no guess, because following a list of blocked accounts would notify them all. */
 export function guessListKind(fileName: string): 'FOLLOWS' | 'BLOCKS' | 'MUTES' | undefined {
-  if (/block/i.test(fileName)) return 'BLOCKS';
-  if (/mute/i.test(fileName)) return 'MUTES';
+  if (/block(?:s|ed|ing|list|(?![a-z]))/i.test(fileName)) return 'BLOCKS';
+  if (/(?<![a-z])mute(?:[ds]|list|(?![a-z]))/i.test(fileName)) return 'MUTES';
   return /following/i.test(fileName) ? 'FOLLOWS' : undefined;
 }

@@ -58,7 +58,7 @@ function requireFollows(path: string, kind: AccountList['kind']): void {
     throw new ImportFileError(
       path,
       undefined,
-      'does not list followed accounts, by its name or header: pass following_accounts.csv instead',
+      'does not list followed accounts, by its name or header. If it does, rename it to following_accounts.csv',
     );
   if (kind === 'plain' && named !== 'FOLLOWS')
     throw new ImportFileError(path, undefined, 'could be a list of blocks: to follow these accounts, add the first line "Account address"');
