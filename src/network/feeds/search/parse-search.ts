@@ -1,6 +1,6 @@
 import type { UserId } from '../../../events/ids.ts';
-import { extractEntities } from '../../../text/entities.ts';
 import { tokenizeQuery } from '../../../text/search-words.ts';
+import { tagKeysOf } from '../../../text/tags.ts';
 import { textParts } from '../../../text/text-parts.ts';
 import type { PostSearch } from './queries.ts';
 import type { Checks } from './check-post.ts';
@@ -63,9 +63,11 @@ function splitSearch(text: string): [wanted: Parts, unwanted: Parts] {
     const { sign, phrase, name, value, other }: Partial<Record<string, string>> = groups!;
     const parts = sign ? unwanted : wanted;
     if (name) parts.operators.push({ name: name.toLowerCase(), value: value!.toLowerCase() });
-    else if (phrase && tokenizeQuery(phrase).length > 0) parts.phrases.push(phrase);
-    else if (other) {
-      parts.hashtags.push(...extractEntities(other).hashtags.map(({ key }) => key));
+    else if (phrase && tokenizeQuery(phrase).length > 0) {
+      parts.phrases.push(phrase);
+      if (!sign) parts.hashtags.push(...tagKeysOf(phrase, undefined));
+    } else if (other) {
+      parts.hashtags.push(...tagKeysOf(other, undefined));
       parts.others.push(
         textParts(other)
           .map((each) => (each.type === 'hashtag' ? ' ' : each.text))

@@ -47,6 +47,7 @@ test.for([
   ['"apple jui', []],
   ['"apple juic', ['apple juice']],
   ['#cat', ['#Cat nap']],
+  ['"#cat"', ['#Cat nap']],
   ['cat -#cat', ['two cats sleep', 'one cat']],
   ['"東京都"', ['東京都の天気']],
   ['天気 -東京都', ['京都と東京の天気']],
