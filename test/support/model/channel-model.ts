@@ -56,7 +56,9 @@ function noticesAfter({ id, notices }: ModelChannel, event: UserEvent, place: st
     const kind = `CHANNEL_REQUEST_${event.accepted ? 'APPROVED' : 'DECLINED'}` as const;
     return [...without(matches(/REQUEST_/, event.userId)), { recipient: event.userId, kind, actor: event.userId, place }];
   }
-  return notices;
+  if (event.type === 'ChannelManagerAdded' && event.notifies)
+    return [...notices, { recipient: event.userId, kind: 'CHANNEL_MANAGER_APPOINTED', actor: event.userId, place }];
+  return event.type === 'ChannelManagerRemoved' ? without(matches(/APPOINTED$/, event.userId)) : notices;
 }
 
 /** The place from which the channel's default notifies a member, if it does. */
