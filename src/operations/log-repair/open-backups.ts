@@ -47,7 +47,7 @@ export async function* openBackups(
       }
 }
 
-/** The configured location is empty if the log was damaged before its first backup. An empty one that the operator typed is a mistake. */
+/** An empty location is out of reach too. It looks like a disk that is not mounted, and nothing proves that it never had a backup. */
 async function listBackups(location: string | StoreAddress, { config, ports, operation, onUnread }: Context): Promise<Backup[]> {
   const onUnavailable = ({ message }: OperationFailed) => onUnread({ problem: message, mayHave: anyCommit });
   try {
@@ -60,8 +60,7 @@ async function listBackups(location: string | StoreAddress, { config, ports, ope
     });
   } catch (error) {
     if (!(error instanceof OperationFailed)) throw error;
-    if (typeof location === 'string' || error.code !== 'NO_BACKUP') onUnavailable(error);
-    else ports.logger.warn({}, error.message);
+    onUnavailable(error);
     return [];
   }
 }
@@ -110,12 +109,14 @@ async function download({ series, full }: Exclude<Candidate, string>, folder: st
   if (full) {
     const archive = join(folder, 'download.tar.gz');
     const file = await open(archive, 'w', 0o600);
+    const onUnreadable = ({ message }: UnreadableFile) => onUnread({ problem: message, mayHave: { after: 0, last: full.mark.commit } });
     try {
-      for await (const name of salvageFullBackup(series.store, full, (chunk) => file.appendFile(chunk)))
-        onUnread({ problem: `${name} is missing or damaged` });
+      for await (const fault of salvageFullBackup(series.store, full, (chunk) => file.appendFile(chunk)))
+        if (fault instanceof UnreadableFile) onUnreadable(fault);
+        else onUnread({ problem: `${fault} is missing or damaged` });
     } catch (error) {
       if (!(error instanceof UnreadableFile)) throw error;
-      onUnread({ problem: error.message, mayHave: { after: 0, last: full.mark.commit } });
+      onUnreadable(error);
     } finally {
       await file.close();
     }

@@ -5,7 +5,7 @@ import { limits } from '../../../config/limits.ts';
 import type { Digest } from '../../../media/digest.ts';
 import { prepareContent } from '../../../media/store/content.ts';
 import { OperationFailed } from '../../runtime/operation-failed.ts';
-import { ifUnreadable, type BackupStore } from '../store/backup-store.ts';
+import { UnreadableFile, type BackupStore } from '../store/backup-store.ts';
 import { putLines, readLines } from './gzip.ts';
 import { putJson, readJson } from './json.ts';
 import { listSnapshots, type Snapshot } from './names.ts';
@@ -57,14 +57,24 @@ export async function readFullBackup(
       throw damaged(partName(full, index));
 }
 
-/** Passes whatever is left of the backup file to `write`. Yields the names of the files that are missing or damaged. */
+/**
+ * Passes whatever is left of the backup file to `write`. Yields the names of the files that are missing or damaged, and the error if the
+ * index is out of reach, because the parts can be read without it.
+ * @throws {UnreadableFile} if a part is out of reach.
+ */
 export async function* salvageFullBackup(
   store: BackupStore,
   full: Snapshot,
   write: (chunk: Buffer) => Promise<void>,
-): AsyncGenerator<string> {
-  const { parts } = (await readJson<{ parts: Digest[] }>(store, indexName(full)).catch(ifUnreadable)) ?? {};
-  if (parts === undefined) yield indexName(full);
+): AsyncGenerator<string | UnreadableFile> {
+  let parts: Digest[] | undefined;
+  try {
+    parts = (await readJson<{ parts: Digest[] }>(store, indexName(full)))?.parts;
+    if (parts === undefined) yield indexName(full);
+  } catch (error) {
+    if (!(error instanceof UnreadableFile)) throw error;
+    yield error;
+  }
   const count = parts?.length ?? (await Array.fromAsync(store.list(`${fullFolder(full)}part-`))).length;
   for (let index = 0; index < count; index += 1) {
     const sha256 = await readPart(store, partName(full, index), write);

@@ -121,6 +121,8 @@ test('refills an empty file from the continuous backup that the server last used
   await rm(backupTo, { recursive: true });
   const giveUp = () => run('log', 'repair', '--data', data, '--from', site.backup, '--give-up');
   expect(await giveUp()).toMatchObject({ exitCode: 1, output: expect.stringContaining('set STARLING_BACKUP_TO to none') });
+  await mkdir(backupTo);
+  expect(await giveUp()).toMatchObject({ exitCode: 1, output: expect.stringMatching(`STARLING_BACKUP_TO to none[^]*${backupTo}`) });
   vi.stubEnv('STARLING_BACKUP_TO', 'none');
   expect(await giveUp().finally(() => vi.unstubAllEnvs())).toMatchObject({ exitCode: 0 });
 });
@@ -182,8 +184,7 @@ test('gives up commits only on request, and the site then works and keeps its bl
   const refused = await run('log', 'repair', '--data', data, '--from', site.backup);
   expect(refused).toMatchObject({ exitCode: 1, output: expect.stringMatching(/@ann: commits[^]*1 UserBlocked[^]*Nothing was changed/) });
   expect((await readFile(file)).equals(damaged)).toBe(true);
-  vi.stubEnv('STARLING_BACKUP_TO', await tempDir('empty'));
-  expect(await run('log', 'repair', '--data', data, '--give-up').finally(() => vi.unstubAllEnvs())).toMatchObject({ exitCode: 0 });
+  expect(await run('log', 'repair', '--data', data, '--give-up')).toMatchObject({ exitCode: 0 });
   for (const type of recreated) expect(new Set((await readWholeLog(data)).events(type))).toEqual(new Set(site.history.events(type)));
   const removalsIn = (history: Site['history']) => new Set(history.events('PostDeleted').filter(({ restorable }) => restorable));
   expect(removalsIn(await readWholeLog(data))).toEqual(removalsIn(site.history));
