@@ -27,7 +27,9 @@ const repair: CommandModule = {
     const { config } = await existingSystem(args, { logLevel: 'warn' });
     const location = args.text['from'];
     const from = location === undefined ? config.backupTo : parseBackupLocation(location, config);
-    const options = { from, giveUp: args.switches.has('give-up') };
+    const giveUp = args.switches.has('give-up');
+    // A running server has its own value of the setting. One of the previous release rejects this argument, so it is sent only if needed.
+    const options = { from, giveUp, ...(giveUp && !from && config.stated.includes('backupTo') && { isBackupLost: true }) };
     // A server of the previous release reports no `unread`.
     const {
       checked,
@@ -47,7 +49,7 @@ const repair: CommandModule = {
     for (const problem of unread) terminal.notice(`Warning: ${problem}`);
     const advice =
       unread.length > 0
-        ? 'A file is not given up while a backup that may have it cannot be read. Make that backup available, or name another with --from.'
+        ? 'A file is not given up while a backup that may have it cannot be read. Make that backup available, or name another with --from. If it is lost too, run this command with --give-up, without --from, and with STARLING_BACKUP_TO set to none.'
         : `Name ${from ? 'another' : 'a'} backup with --from. If none has a copy, use --give-up.`;
     terminal.notice(`No sound copy was found for ${counted(remaining.length, 'file')}. ${advice}`);
     return 1;

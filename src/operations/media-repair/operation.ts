@@ -11,7 +11,7 @@ function locationArg(value: unknown, name: string): StoreAddress {
 
 export const repairMediaOperation = defineOperation(
   'repair-media',
-  { from: optional(locationArg), giveUp: booleanArg },
+  { from: optional(locationArg), giveUp: booleanArg, isBackupLost: booleanArg },
   (node, options, context) => {
     const { media } = node;
     if (media === undefined) throw new OperationFailed('BAD_REQUEST', 'set STARLING_MEDIA to the same value as on the gateways');

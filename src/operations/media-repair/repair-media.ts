@@ -15,14 +15,9 @@ import {
 import { recreateNeededUploads } from '../../network/instance/media/sweeper.ts';
 import type { Node } from '../../node/node.ts';
 import type { Database } from '../../projections/postgres/database.ts';
-import { readBackupLocation } from '../../network/instance/continuous-backup/table.ts';
-import { exists } from '../../platform/disk/exists.ts';
-import { findBackups } from '../backup/find-backups.ts';
-import type { Series } from '../continuous-backup/format/series.ts';
-import type { StoreOptions } from '../continuous-backup/store/open-store.ts';
-import { OperationFailed } from '../runtime/operation-failed.ts';
 import { moveIntoStore } from '../backup/saved-images.ts';
 import type { OperationContext } from '../runtime/context.ts';
+import { listBackups } from './list-backups.ts';
 import { fetchSoundCopies, type SoundCopy } from './sound-copies.ts';
 
 export interface MediaRepair {
@@ -35,9 +30,16 @@ export interface MediaRepair {
   readonly unread: readonly string[];
 }
 
-interface Ports extends Pick<Node, 'clock'> {
+interface Ports extends Pick<Node, 'clock' | 'log'> {
   readonly database: Database;
   readonly media: StoreAddress;
+}
+
+interface Request {
+  readonly from: StoreAddress | undefined;
+  readonly giveUp: boolean;
+  /** The operator accepts the loss of whatever is out of reach. */
+  readonly isBackupLost?: boolean;
 }
 
 type DamagedFiles = Map<MediaKey, ExpectedFile & { readonly damage: Damage }>;
@@ -48,19 +50,16 @@ type DamagedFiles = Map<MediaKey, ExpectedFile & { readonly damage: Damage }>;
  * @throws {OperationFailed}
  * @throws {MediaStoreUnavailable}
  */
-export async function repairMedia(
-  ports: Ports,
-  { from, giveUp }: { readonly from: StoreAddress | undefined; readonly giveUp: boolean },
-  context: OperationContext,
-): Promise<MediaRepair> {
+export async function repairMedia(ports: Ports, { from, giveUp, isBackupLost }: Request, context: OperationContext): Promise<MediaRepair> {
   const { database, media, clock } = ports;
   const startedAt = clock.monotonicMs();
-  const backups = await listBackups(from, database, { clock, signal: context.signal, retriesItself: true });
+  const { backups, problem: ofLocation } = await listBackups(from, ports, { clock, signal: context.signal, retriesItself: true });
   await database.transaction({ noTimeout: true }, recreateNeededUploads);
   const { checked, damaged } = await findDamagedFiles(ports, context);
   const repaired: MediaKey[] = [];
   const unread = new Map<MediaKey, string>();
   const onUnread = (key: MediaKey, problem: string) => void unread.set(key, problem);
+  if (ofLocation !== undefined) for (const key of damaged.keys()) onUnread(key, ofLocation);
   const remaining = () => [...damaged.values()].filter(({ isLost }) => !isLost);
   try {
     for (const backup of backups) {
@@ -73,7 +72,7 @@ export async function repairMedia(
         }
       });
     }
-    const givenUp = giveUp ? remaining().flatMap(({ key }) => (unread.has(key) ? [] : key)) : [];
+    const givenUp = giveUp ? remaining().flatMap(({ key }) => (unread.has(key) && !isBackupLost ? [] : key)) : [];
     for (const key of givenUp) {
       await setLost(database, key, true);
       damaged.delete(key);
@@ -87,26 +86,6 @@ export async function repairMedia(
       remaining().map(({ damage }) => damage),
     );
   }
-}
-
-async function listBackups(from: StoreAddress | undefined, database: Database, options: StoreOptions): Promise<(string | Series)[]> {
-  const location = from ?? (await findOwnLocation(database));
-  if (location === undefined) return [];
-  // A series whose commits or full backups cannot be listed may still yield its media.
-  const unlisted: Series[] = [];
-  try {
-    return [...(await findBackups(location, { ...options, onUnavailable: (_, series) => unlisted.push(series) })), ...unlisted];
-  } catch (error) {
-    // The site's own location may have no backup yet.
-    if (error instanceof OperationFailed && error.code === 'NO_BACKUP' && (!from || unlisted.length > 0)) return unlisted;
-    throw error;
-  }
-}
-
-/** Only a directory can be used, because no credentials are recorded. */
-async function findOwnLocation(database: Database): Promise<StoreAddress | undefined> {
-  const folder = await readBackupLocation(database);
-  return folder !== undefined && (await exists(folder)) ? { folder } : undefined;
 }
 
 async function findDamagedFiles({ database, media, clock }: Ports, { signal, report }: OperationContext) {

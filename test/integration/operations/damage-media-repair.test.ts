@@ -1,10 +1,11 @@
 import { cp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { readConfig } from '../../../src/config/config.ts';
 import { storedPath } from '../../../src/media/store/file-store.ts';
 import type { MediaKey } from '../../../src/media/store/media-store.ts';
 import { storeAt } from '../../../src/media/storage.ts';
+import { saveProgress } from '../../../src/network/instance/continuous-backup/table.ts';
 import { imageIdOf } from '../../../src/network/instance/media/expected-files.ts';
 import { rebuildUploadsJob } from '../../../src/network/instance/media/rebuild-uploads.ts';
 import { deleteUploadRow } from '../../../src/network/instance/media/uploads.ts';
@@ -16,6 +17,7 @@ import { verifySystem } from '../../../src/operations/verify/verify-system.ts';
 import { exists } from '../../../src/platform/disk/exists.ts';
 import { seededRandom } from '../../../src/platform/random.ts';
 import { statusOf } from '../../support/dependency-status.ts';
+import { runCommand } from '../../support/command-line.ts';
 import { serveAsBucket } from '../../support/faulty-bucket.ts';
 import { flipBit } from '../../support/file-damage.ts';
 import { download, postImages, upload } from '../../support/images.ts';
@@ -130,7 +132,7 @@ describe('a repair uses every sound file', () => {
     bucket.fault = ({ key }) => (['commits/', unreadable, imageIdOf(unlisted[0])].some((part) => key.includes(part)) ? fault : undefined);
 
     await loseAll();
-    const ports = { clock: bucket.clock, database: system.services.database, media: system.node.media! };
+    const ports = { clock: bucket.clock, log: system.node.log, database: system.services.database, media: system.node.media! };
     expect(await repairMedia(ports, { from: bucket.address, giveUp: true }, quiet())).toMatchObject({
       repaired: [repeated, sound],
       givenUp: [damaged],
@@ -189,6 +191,33 @@ test('a file that was given up no longer fails backups or verify, and can still 
   expect((await backUp('lacking.tar.gz')).damage).toHaveLength(1);
   // Without a location, it uses the site's continuous backup.
   expect(await run('repair-media', { giveUp: false })).toMatchObject({ repaired: [key] });
+});
+
+test("no file is given up while the site's own backup is out of reach, unless the operator says that it is lost", async () => {
+  const site = await startWholeSystem({ media: inFolder('other-media') });
+  onTestFinished(() => site.stop());
+  const [bo] = await signUp(site.urls[0], 'bo');
+  const { id } = await upload(site.urls[0], bo.token!);
+  await postImages(site.urls[0], bo.token!, [{ id }]);
+  await site.caughtUp();
+  const key = `${id}.original` as const;
+  await rm(storedPath(inFolder('other-media/files'), key));
+
+  const empty = await tempDir('empty');
+  // The command sends STARLING_BACKUP_TO as `from`.
+  for (const [location, from] of [[empty], [empty, { folder: empty }], [inFolder('missing')], ['https://s3.example/bucket/']] as const) {
+    await saveProgress(site.services.database, { location, holder: 'test', leaseMs: 0, progress: { startedAt: 0 } });
+    expect(await site.runOperation({ job: 'repair-media', arguments: { from, giveUp: true } }, quiet())).toMatchObject({
+      givenUp: [],
+      remaining: [{ subject: key }],
+      unread: [expect.stringContaining(location)],
+    });
+  }
+  const giveUp = () => runCommand(['media', 'repair', '--give-up', '--data', site.node.directory.path]);
+  expect(await giveUp()).toBe(1);
+  vi.stubEnv('STARLING_BACKUP_TO', 'none');
+  expect(await giveUp().finally(() => vi.unstubAllEnvs())).toBe(0);
+  expect(await site.node.damage.read()).toEqual([]);
 });
 
 test('an image that a restore has left without a row and files is reported, and can be given up or repaired', async () => {
