@@ -1,6 +1,7 @@
 import { limits } from '../../../config/limits.ts';
 import type { BackupProgress } from '../../../network/instance/continuous-backup/table.ts';
 import { settlesWithin } from '../../../platform/clock.ts';
+import { countLostTime } from '../store/lost-time.ts';
 import { ClaimLost } from './claim.ts';
 import { explain } from './explain.ts';
 import type { ContinuousSource } from './source.ts';
@@ -13,12 +14,15 @@ export interface RunningWriter {
   stop(): Promise<void>;
 }
 
-/** An attempt may have read the whole log, so the pause after a failure is this many times as long as the attempt. */
+/**
+ * An attempt may have read the whole log, so the pause after a failure is this many times as long as its work. Waiting for a silent
+ * destination costs nothing, and does not count.
+ */
 const failurePauseFactor = 10;
 const mediaIntervalMs = 1_000;
 const upkeepIntervalMs = 10_000;
 
-export function runWriter(source: ContinuousSource): RunningWriter {
+export function runWriter(source: ContinuousSource, open = openWriter): RunningWriter {
   const { clock, logger } = source;
   // After `stopping`, no long work begins or continues. `closed` ends the remaining requests.
   const [stopping, closed] = [new AbortController(), new AbortController()];
@@ -40,15 +44,16 @@ export function runWriter(source: ContinuousSource): RunningWriter {
 
     async function loop(task: string, intervalMs: number, retryMsMax: number, attempt: () => Promise<number | void>): Promise<void> {
       while (!signal.aborted) {
-        const startedMs = clock.monotonicMs();
+        const [startedMs, lost] = [clock.monotonicMs(), { ms: 0 }];
         let pauseMs: number;
         try {
-          pauseMs = (await attempt()) ?? intervalMs;
+          pauseMs = (await countLostTime(lost, attempt)) ?? intervalMs;
           failures.delete(task);
         } catch (error) {
           if (error instanceof ClaimLost) ended.abort(error);
           if (!signal.aborted) noteFailure(task, error);
-          pauseMs = Math.min(retryMsMax, Math.max(intervalMs, failurePauseFactor * (clock.monotonicMs() - startedMs)));
+          const workMs = clock.monotonicMs() - startedMs - lost.ms;
+          pauseMs = Math.min(retryMsMax, Math.max(intervalMs, failurePauseFactor * workMs));
         }
         await clock.sleep(pauseMs, signal);
       }
@@ -78,10 +83,12 @@ export function runWriter(source: ContinuousSource): RunningWriter {
   async function run(): Promise<void> {
     while (!stopping.signal.aborted) {
       try {
-        writer = await openWriter(source, closed.signal);
+        writer = await open(source, closed.signal);
         failures.clear();
         await runTasks(writer);
       } catch (error) {
+        // The tasks of the previous writer have ended, and their reasons may no longer hold.
+        if (!failures.has('begin')) failures.clear();
         noteFailure('begin', error);
         await clock.sleep(limits.backupCommitsIntervalMs, stopping.signal);
       }
@@ -90,7 +97,7 @@ export function runWriter(source: ContinuousSource): RunningWriter {
 
   const running = run();
   return {
-    progress: () => ({ ...writer?.progress(), failure: [...failures.values()].at(-1) ?? null }),
+    progress: () => ({ ...writer?.progress(), failure: [...failures.values()].join('; ') || null }),
     async stop() {
       stopping.abort();
       await settlesWithin(limits.backupStopMs, running, clock);
