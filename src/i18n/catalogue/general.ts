@@ -237,6 +237,22 @@ export const generalTexts = {
     ja: '入力内容に誤りがあります。確認してもう一度お試しください。',
     ar: 'بعض ما أدخلته غير صالح. راجعه وحاول مجددًا.',
   },
+  'form.savedEarlier': {
+    en: 'Your earlier attempt was saved after all, without your later changes. Reload the page to see it before you submit again.',
+    de: 'Dein früherer Versuch wurde doch gespeichert, aber ohne deine späteren Änderungen. Lade die Seite neu und sieh ihn dir an, bevor du noch einmal absendest.',
+    es: 'Tu intento anterior sí se guardó, pero sin los cambios posteriores. Recarga la página para verlo antes de volver a enviar.',
+    fr: 'Ta tentative précédente a bien été enregistrée, sans tes dernières modifications. Recharge la page pour la voir avant de renvoyer le formulaire.',
+    ja: '前回の送信内容は保存されていました。その後の変更は含まれていません。もう一度送信する前に、ページを再読み込みして確認してください。',
+    ar: 'حُفظت محاولتك السابقة بالفعل، من دون تعديلاتك اللاحقة. أعد تحميل الصفحة لتراها قبل أن ترسل مجددًا.',
+  },
+  'form.maybeSavedEarlier': {
+    en: 'Your earlier attempt may have been saved. Reload the page to check before you submit again.',
+    de: 'Dein früherer Versuch wurde vielleicht gespeichert. Lade die Seite neu und prüfe das, bevor du noch einmal absendest.',
+    es: 'Puede que tu intento anterior se haya guardado. Recarga la página para comprobarlo antes de volver a enviar.',
+    fr: 'Ta tentative précédente a peut-être été enregistrée. Recharge la page pour le vérifier avant de renvoyer le formulaire.',
+    ja: '前回の送信内容が保存されている可能性があります。もう一度送信する前に、ページを再読み込みして確認してください。',
+    ar: 'ربما حُفظت محاولتك السابقة. أعد تحميل الصفحة للتحقق قبل أن ترسل مجددًا.',
+  },
   'form.range': {
     en: 'From 1 to {max}',
     de: 'Von 1 bis {max}',

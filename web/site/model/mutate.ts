@@ -1,11 +1,24 @@
 import { newCommandId } from '../../../client/src/request.ts';
 import { ApiError, execute } from '../../base/api.ts';
-import { commandIdOf } from '../../base/submission.ts';
+import { commandOf, type Command } from '../../base/submission.ts';
+import { t } from '../../base/texts.ts';
 import { logInWithPass } from './suspension-pass.ts';
 import type { Operation, NoVariables } from '../../base/operation.ts';
 import type { ServerMessage } from '../../../src/i18n/server-message.ts';
 
 const retryDelaysMs = [400, 1_500];
+
+/**
+ * With a new id, a correction of these would create a duplicate. A correction of any other mutation needs a new id to replace the earlier
+ * value.
+ */
+const creates = /\bresult:(create\w+|publish\w+|makeNote|report|decideChannel)\(/;
+
+/**
+ * These treat a known id with other input as a new request, so the server cannot tell whether the earlier one arrived. Repeating that one
+ * could create a link that admits more people than the user now wants.
+ */
+const acceptsReusedId = /\bresult:create(Invitation|ChannelLink)\(/;
 
 export { newCommandId };
 
@@ -24,20 +37,33 @@ export type Mutation<Result, Input> = Operation<{ readonly result: Result & Payl
 
 /**
  * Sends a mutation and retries transient failures. Every attempt has the same `commandId`, so it takes effect only once. That also holds
- * if the user submits a failed `Form` again.
+ * if the user submits a failed `Form` again. If it creates something, that holds even with other input.
  * @throws {ApiError} also with the code of a `userError`.
  */
 export async function mutate<T, Input extends CommandInput>(document: Mutation<T, Input>, input: NoInfer<Input>): Promise<T> {
-  const variables = { input: { commandId: commandIdOf(JSON.stringify([document, input]), newCommandId()), ...input } };
-  for (const delayMs of retryDelaysMs) {
+  const command = commandOf(document, input, newCommandId());
+  if (command.isChanged && acceptsReusedId.test(document)) throw reportEarlierAttempt(command, t('form.maybeSavedEarlier'));
+  const keepId = () => creates.test(document) && command.keepId();
+  const variables = { input: { commandId: command.id, ...input } };
+  for (let attempt = 0; ; attempt++) {
     try {
-      return await mutateOnce(document, variables);
+      const result = await mutateOnce(document, variables);
+      keepId();
+      return result;
     } catch (error) {
-      if (!(error instanceof ApiError && error.isTransient)) throw error;
+      if (!(error instanceof ApiError)) throw error;
+      if (error.code === 'command-id-reused') throw reportEarlierAttempt(command, t('form.savedEarlier'));
+      if (error.isTransient || error.code === 'INTERNAL') keepId();
+      const delayMs = retryDelaysMs[attempt];
+      if (!error.isTransient || delayMs === undefined) throw error;
       await new Promise((resolve) => setTimeout(resolve, error.retryAfterMs ?? delayMs));
     }
   }
-  return mutateOnce(document, variables);
+}
+
+function reportEarlierAttempt(command: Command, message: string): ApiError {
+  command.releaseId();
+  return new ApiError(message, 'command-id-reused');
 }
 
 /**

@@ -26,8 +26,16 @@ const accessHints: Readonly<Record<ChannelAccess, string>> = {
 };
 
 export function CreateDialog({ onClose }: { readonly onClose: () => void }) {
+  const attempts = useMemo((): CreateChannelInput[] => [], []);
   const create = async (input: CreateChannelInput) => {
+    attempts.push(input);
     const { channel } = await mutate(createChannelMutation, input);
+    // The server recognizes a retry by the name and access alone, so it may have returned the channel of an attempt with other details.
+    const corrections = Object.entries(input).filter(
+      ([name, value]) =>
+        value !== channel?.[name as keyof Channel] && attempts.some((other) => other[name as keyof CreateChannelInput] !== value),
+    );
+    if (channel && corrections.length > 0) await mutate(updateChannelMutation, { id: channel.id, ...Object.fromEntries(corrections) });
     navigate(channel ? `/channels/${channel.id}` : '/channels');
   };
   return (
