@@ -28,7 +28,7 @@ export class ApiError extends Error {
 
   constructor(reason: string | ServerMessage, code: string, retryAfterMs?: number) {
     const message = typeof reason === 'string' ? { message: reason } : reason;
-    super(typeof reason !== 'string' && isForDevelopers(reason, code) ? t('form.invalid') : translateServerMessage(message));
+    super(typeof reason === 'string' ? reason : messageForMembers(reason, code));
     this.reason = message;
     this.messageId = message.messageId;
     this.code = code;
@@ -46,6 +46,11 @@ export class ApiError extends Error {
 /** The name of the API's argument that a message is about. */
 export const argumentOf = ({ messageParameters }: ServerMessage): string | undefined =>
   messageParameters?.find(({ name }) => name === 'field')?.value;
+
+function messageForMembers(reason: ServerMessage, code: string): string {
+  if (reason.messageId === 'error.requestTooLarge') return t('form.tooLong');
+  return isForDevelopers(reason, code) ? t('form.invalid') : translateServerMessage(reason);
+}
 
 const isForDevelopers = (reason: ServerMessage, code: string): boolean =>
   code === 'BAD_USER_INPUT' && (!reason.messageId || argumentOf(reason) !== undefined);

@@ -1,7 +1,18 @@
 import { ApiError, argumentOf } from '../base/api.ts';
-import { locale, t, translateServerMessage } from '../base/texts.ts';
+import { loadAllTexts, locale, t, translateServerMessage } from '../base/texts.ts';
 
 const relativeTime = new Intl.RelativeTimeFormat(locale);
+
+/**
+ * Refuses a text over its limit as the server would. The server cannot name the field if the whole request is too large.
+ * @throws {ApiError}
+ */
+export async function refuseTooLong(field: HTMLInputElement): Promise<never> {
+  await loadAllTexts();
+  const values = { field: field.name, max: field.dataset['lengthMax']! };
+  const messageParameters = Object.entries(values).map(([name, value]) => ({ name, value }));
+  throw new ApiError({ message: t('error.fieldTooLong', values), messageId: 'error.fieldTooLong', messageParameters }, 'BAD_USER_INPUT');
+}
 
 /** Returns the message for a failed submission. If it is about an argument, it names and focuses the form's field of that name. */
 export function explainProblem(error: Error, form: HTMLFormElement): string {

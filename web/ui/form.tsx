@@ -1,8 +1,8 @@
 import type { ComponentChildren } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import { createSubmitter } from '../base/submission.ts';
-import { explainProblem } from './form-problem.ts';
-import { hideLengths, showLength } from './length-counter.ts';
+import { explainProblem, refuseTooLong } from './form-problem.ts';
+import { findTooLong, hideLengths, showLength } from './length-counter.ts';
 import { useUnsavedChanges } from './unsaved-changes.tsx';
 import './form.css';
 
@@ -35,6 +35,8 @@ export function Form({ submit, kind = 'main', isGuarded = true, onSubmit, childr
     setBusy(true);
     setProblem('');
     try {
+      const tooLong = findTooLong(form);
+      if (tooLong) await refuseTooLong(tooLong);
       const entered = Object.fromEntries(new FormData(form)) as FormValues;
       if (await save(async () => (await runSubmission(() => onSubmit(entered))) !== 'unsaved')) form.reset();
     } catch (error) {

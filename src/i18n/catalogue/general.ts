@@ -253,6 +253,14 @@ export const generalTexts = {
     ja: '前回の送信内容が保存されている可能性があります。もう一度送信する前に、ページを再読み込みして確認してください。',
     ar: 'ربما حُفظت محاولتك السابقة. أعد تحميل الصفحة للتحقق قبل أن ترسل مجددًا.',
   },
+  'form.tooLong': {
+    en: 'Something that you entered is too long. Shorten it and try again.',
+    de: 'Eine deiner Eingaben ist zu lang. Kürze sie und versuch es noch einmal.',
+    es: 'Algo de lo que escribiste es demasiado largo. Acórtalo e inténtalo de nuevo.',
+    fr: 'Une de tes saisies est trop longue. Raccourcis-la et réessaie.',
+    ja: '入力内容が長すぎます。短くしてもう一度お試しください。',
+    ar: 'بعض ما أدخلته طويل جدًا. اختصره وحاول مجددًا.',
+  },
   'form.range': {
     en: 'From 1 to {max}',
     de: 'Von 1 bis {max}',

@@ -194,6 +194,21 @@ export function forms(stage: () => Stage): void {
     await inspect(window, `form-limits-${locale}`, '[name=note]');
   });
 
+  test('a text that is too large for a request is refused in words for members', async () => {
+    const window = await open('/channels');
+    await button(window, 'Create a channel').click();
+    await window.getByLabel('Name', { exact: true }).fill('Wordy');
+    await window.getByLabel('Private, by approval').check();
+    const description = window.locator('dialog [name=description]');
+    await description.fill('Long '.repeat(30_000));
+    await button(window, 'Create').click();
+    await window.getByText('“Description” can have at most 5000 characters.').waitFor();
+    // Few enough characters, but each has many bytes.
+    await description.fill('👨🏽‍❤️‍💋‍👨🏿'.repeat(4_000));
+    await button(window, 'Create').click();
+    await window.getByText('Something that you entered is too long').waitFor();
+  });
+
   test('a message for developers is not shown', async () => {
     const window = await open('/settings/joining');
     await window.locator('[name=note]').fill('\0');

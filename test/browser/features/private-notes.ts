@@ -20,7 +20,7 @@ export function privateNotes(stage: () => Stage): void {
 
     await button('Add private note').click();
     await save('a'.repeat(limits.privateNoteGraphemesMax + 1));
-    await window.getByText('A private note can have at most').waitFor();
+    await window.getByText('” can have at most').waitFor();
     expect(await axeViolations(window, '.private-note')).toEqual([]);
 
     const note = `<img src=x onerror=alert(1)>\n${'long'.repeat(30)}`;
