@@ -89,6 +89,14 @@ export const channelLogTexts = {
     ja: '変更される内容：',
     ar: 'ما سيتغيّر:',
   },
+  'channelLog.previewReturning': {
+    en: 'Members who will come back',
+    de: 'Mitglieder, die zurückkommen',
+    es: 'Miembros que volverán',
+    fr: 'Membres qui vont revenir',
+    ja: 'チャンネルに戻るメンバー',
+    ar: 'الأعضاء الذين سيعودون',
+  },
   'channelLog.previewEmpty': {
     en: 'There is nothing to undo in this period.',
     de: 'In diesem Zeitraum gibt es nichts rückgängig zu machen.',

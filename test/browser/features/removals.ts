@@ -81,7 +81,7 @@ export function removals(stage: () => Stage): void {
     await phone.getByLabel('Remove as manager').check();
     await phone
       .getByRole('listitem')
-      .filter({ hasText: `Member admitted (1) @${member.handle}` })
+      .filter({ hasText: `Members who will come back (1) @${member.handle}` })
       .waitFor();
     await expectAccessible(phone, 'dialog');
     await confirm(phone, 'Undo actions');

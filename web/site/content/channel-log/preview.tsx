@@ -3,6 +3,9 @@ import { Query } from '../../components/query.tsx';
 import { headlines } from './entry.tsx';
 import { revertPreviewQuery } from './operations.generated.ts';
 
+/** The log's "Member admitted" would read as the members whom the manager let in. */
+const previewHeadlines = { ...headlines, MEMBER_ADMITTED: 'channelLog.previewReturning' } as const;
+
 interface RevertPreviewProps {
   readonly id: string;
   readonly manager: string;
@@ -23,7 +26,8 @@ export function RevertPreview(variables: RevertPreviewProps) {
               <ul>
                 {changes.map(({ action, count, users }) => (
                   <li key={action}>
-                    {t(headlines[action])} ({count}) <bdi translate={false}>{users.map(({ handle }) => `@${handle}`).join(', ')}</bdi>
+                    {t(previewHeadlines[action])} ({count}){' '}
+                    <bdi translate={false}>{users.map(({ handle }) => `@${handle}`).join(', ')}</bdi>
                   </li>
                 ))}
               </ul>
