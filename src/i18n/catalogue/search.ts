@@ -75,6 +75,14 @@ export const searchTexts = {
     ja: '単語を減らすか、has:poll などの条件の書き方を確認してください。英単語の一部で検索するには、先頭の4文字以上が必要です。',
     ar: 'جرّب كلمات أقل، وتحقق من كتابة الشروط مثل has:poll. يلزم أربعة أحرف على الأقل للبحث ببداية كلمة.',
   },
+  'search.onlyExclusions': {
+    en: 'A search needs something besides exclusions. Add a word or a filter without a minus.',
+    de: 'Eine Suche braucht mehr als nur Ausschlüsse. Füge ein Wort oder einen Filter ohne Minus hinzu.',
+    es: 'Una búsqueda necesita algo más que exclusiones. Añade una palabra o un filtro sin el signo menos.',
+    fr: 'Une recherche ne peut pas contenir que des exclusions. Ajoute un mot ou un filtre sans signe moins.',
+    ja: '除外する条件だけでは検索できません。マイナス記号のない単語や条件を追加してください。',
+    ar: 'لا يكفي البحث بالاستثناءات وحدها. أضف كلمة أو شرطًا من دون علامة الطرح.',
+  },
   'search.noHashtags': {
     en: 'No hashtags found',
     de: 'Keine Hashtags gefunden',

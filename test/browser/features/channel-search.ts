@@ -33,6 +33,9 @@ export function channelSearch(stage: () => Stage): void {
     await window.getByRole('heading', { name: '#HeadRace' }).waitFor();
     await expectOnly('Please sign');
 
+    await window.goto(`${url}/search?q=-jam`);
+    await window.getByText('A search needs something besides exclusions.').waitFor();
+
     await window.goto(`${url}/search?q=boathouse`);
     await window.getByText('Search covers public posts and the channels that you can read.').waitFor();
     await window.getByRole('link', { name: 'Boathouse crew' }).last().waitFor();
@@ -47,6 +50,10 @@ export function channelSearch(stage: () => Stage): void {
     await window.getByRole('button', { name: 'Search this channel' }).click();
     await window.locator('input[type=search]:focus').fill('kestrel');
     await window.getByText('No matching posts in this channel').waitFor();
+    await window.getByRole('searchbox', { name: 'Search this channel' }).fill('-jam -“new eight”');
+    await window.getByText('A search needs something besides exclusions.').waitFor();
+    await window.getByRole('searchbox', { name: 'Search this channel' }).fill('kestrel -jam');
+    await window.getByText('Try fewer words').waitFor();
     await window.getByRole('searchbox', { name: 'Search this channel' }).fill('logb');
     await expectOnly('Please sign');
     expect(await axeViolations(window, 'main')).toEqual([]);

@@ -2,7 +2,7 @@ import { useEffect, useRef } from 'preact/hooks';
 import { t } from '../../../base/texts.ts';
 import { Empty } from '../../components/empty.tsx';
 import { useHistoryState } from '../../navigation/use-history-state.ts';
-import { FoundPosts } from './found-posts.tsx';
+import { FoundPosts, noPostsHint } from './found-posts.tsx';
 import { SearchField } from './search-field.tsx';
 
 /** The search tab of a channel's page. */
@@ -21,12 +21,7 @@ export function ChannelSearch({ id }: { readonly id: string }) {
       {text === '' ? (
         <p>{t('search.hint')}</p>
       ) : (
-        <FoundPosts
-          key={text}
-          text={text}
-          channel={id}
-          empty={<Empty title={t('channelSearch.noPosts')} text={t('search.noResultsHint')} />}
-        />
+        <FoundPosts key={text} text={text} channel={id} empty={<Empty title={t('channelSearch.noPosts')} text={noPostsHint(text)} />} />
       )}
     </div>
   );

@@ -33,3 +33,11 @@ export function FoundPosts({ text, channel, empty }: FoundPostsProps) {
     />
   );
 }
+
+/** These are the minus signs and quotation marks that the server's `parsePostSearch` accepts. */
+const quotes = String.raw`"\u00ab\u00bb\u201c\u201d\u201e\u300c\u300d\uff02`;
+const exclusion = new RegExp(String.raw`(^|\s)[-\u2013\u2212\uff0d]([${quotes}][^${quotes}]*[${quotes}]|\S+)`, 'g');
+
+/** Returns what to try after a search that found no posts. */
+export const noPostsHint = (text: string): string =>
+  text.replaceAll(exclusion, '').trim() === '' ? t('search.onlyExclusions') : t('search.noResultsHint');

@@ -19,7 +19,7 @@ import { site } from '../../../base/site.ts';
 import { canResolve } from '../../model/resolve.ts';
 import { viewer } from '../../model/viewer.ts';
 import { Lookup } from './lookup.tsx';
-import { FoundPosts } from './found-posts.tsx';
+import { FoundPosts, noPostsHint } from './found-posts.tsx';
 import { queryLengthMax, SearchField } from './search-field.tsx';
 import { FoundAnnouncements } from './announcements.tsx';
 
@@ -92,7 +92,7 @@ function Results({ text, kind }: { readonly text: string; readonly kind: Kind })
     case 'hashtags':
       return <Hashtags text={text} />;
     case 'posts':
-      return <FoundPosts text={text} empty={<NoPosts />} />;
+      return <FoundPosts text={text} empty={<NoPosts text={text} />} />;
   }
 }
 
@@ -101,10 +101,10 @@ function Users({ text }: { readonly text: string }) {
   return <UserList cacheKey="users" create={create} label={t('common.people')} empty={t('search.noPeople')} />;
 }
 
-function NoPosts() {
+function NoPosts({ text }: { readonly text: string }) {
   return (
     <Empty title={t('search.noPosts')} text={t('channelSearch.scope')}>
-      <p>{t('search.noResultsHint')}</p>
+      <p>{noPostsHint(text)}</p>
     </Empty>
   );
 }
