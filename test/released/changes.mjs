@@ -1,6 +1,9 @@
 // The deliberate differences from the recorded releases. The changelog has an upgrade step for each. README.md describes the exports.
 
-export const removed = ['Post.ancestors', 'Post.thread', 'Query.registrationOpen', 'Suggestion.reason', 'SuggestionReason'];
+const removedFields = ['Post.ancestors', 'Post.thread', 'Query.registrationOpen', 'Suggestion.reason'];
+
+/** A field is named by graphql-js's description of its removal. */
+export const removed = [...removedFields.map((name) => `Field ${name} was removed.`), 'SuggestionReason'];
 
 const line = '{ id parentId post { id } }';
 const fewerKinds = 'includeRecords: false, includeChannels: false, includeModeration: false';
@@ -32,6 +35,9 @@ export function acceptDifference(set, step, path, expected, actual) {
   if (path === '.post.ancestors') return haveSameIds(expected, actual.slice(actual.findLastIndex(({ post }) => !post) + 1));
   if (path === '.post.thread') return haveSameIds(expected, withoutCutBranches(actual));
   if (set === 'v8' && step === 'the notification feed' && path === '.body.notifications') return lacksOnlyReadPosts(expected, actual);
+  // A revert had lifted this member's ban, which wrongly marked two threads as read.
+  if (set === 'v8' && step === 'unread for dan' && path.startsWith('.channels.edges.2.node.viewerActivity.unread'))
+    return path.endsWith('Count') ? expected === 0 && actual === 2 : expected.length === 0 && actual.length === 2;
   // The log now lists links.
   if (path === '.channel.log.edges') return JSON.stringify(expected) === JSON.stringify(actual.filter(({ node }) => node.action !== 'LINK_CREATED'));
   return false;

@@ -61,15 +61,6 @@ export const correctV5: Correction = (recording, available) => {
   find(recording.steps, 'conversations for bo').answer.all.edges[1].node.unread -= 1;
 };
 
-/** A revert had lifted this member's ban, which wrongly marked the channel's threads as read. */
-export const correctV8: Correction = ({ steps }) => {
-  const unreadThreads = ['01a2e519-f7ce-7230-a0c3-e11c3f85319e', '01a2e519-f5d2-7033-b3d9-126986617e07'].map((threadId) => ({
-    threadId,
-    isUnread: true,
-  }));
-  find(steps, 'unread for dan').answer.channels.edges[2].node.viewerActivity = { unreadCount: 2, unreadThreads };
-};
-
 /** Moderation histories and the list of reports showed two removed posts, which can no longer be appealed. */
 export const eraseV4: Correction = ({ steps, commands }) => {
   for (const step of [...steps, ...commands].filter(({ answer }) => answer !== undefined))

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { correctV3, correctV4, correctV5, correctV8, eraseV4, eraseV5, eraseV6, eraseV7, eraseV8, type Correction } from './corrections.ts';
+import { correctV3, correctV4, correctV5, eraseV4, eraseV5, eraseV6, eraseV7, eraseV8, type Correction } from './corrections.ts';
 import type { Recording } from './steps.ts';
 
 /** What one release stored, responded and offered. README.md lists the files of a set. */
@@ -59,7 +59,6 @@ export const releasedSets: readonly ReleasedSet[] = [
     // The post that an operator deleted is held as evidence, because its removal can still be appealed.
     deletedTexts: marked('description migrated-post purged-by-author purged-by-server removed-then-deleted restored-then-deleted'),
     erasureSchedule: /schedule +every 7/,
-    correct: correctV8,
     erase: eraseV8,
     env: productEnv('extension-v8.mjs'),
   },

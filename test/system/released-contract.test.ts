@@ -122,7 +122,7 @@ describe('the gateway', () => {
   test('has every type, field and argument of the latest release, except those that were removed on purpose', async () => {
     const schema = buildClientSchema(await gql(node.url, getIntrospectionQuery()));
     const changes = findBreakingChanges(buildSchema(readReleased(`schema-${latest}.graphql`)), schema);
-    expect(changes.map(({ description }) => description).toSorted()).toEqual(removed.map((name) => `${name} was removed.`).toSorted());
+    expect(changes.map(({ description }) => description.replace(/^(\w+) was removed\.$/, '$1')).toSorted()).toEqual(removed.toSorted());
   });
 
   test.each(Object.entries(contract.routes))('serves %s as %s', async (route, type) => {
