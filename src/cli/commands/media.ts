@@ -28,16 +28,9 @@ const repair: CommandModule = {
     const location = args.text['from'];
     const from = location === undefined ? config.backupTo : parseBackupLocation(location, config);
     const giveUp = args.switches.has('give-up');
-    // A running server has its own value of the setting. One of the previous release rejects this argument, so it is sent only if needed.
-    const options = { from, giveUp, ...(giveUp && !from && config.stated.includes('backupTo') && { isBackupLost: true }) };
-    // A server of the previous release reports no `unread`.
-    const {
-      checked,
-      repaired,
-      givenUp,
-      remaining,
-      unread = [],
-    } = await doOperation(repairMediaOperation, options, {
+    // A running server has its own value of the setting.
+    const options = { from, giveUp, isBackupLost: !from && config.stated.includes('backupTo') };
+    const { checked, repaired, givenUp, remaining, unread } = await doOperation(repairMediaOperation, options, {
       config,
       beforeTemporaryNode,
     });
