@@ -33,8 +33,7 @@ export async function bundleModules(entryPoints, outdir) {
 }
 
 /**
- * Bundles a program as a single script for `bin/run-bundle.js`, because Node 20 has no compile cache for ES modules. Modules are still
- * evaluated lazily.
+ * Bundles a program as a single script for `bin/run-bundle.js`, which caches its compiled code. Modules are still evaluated lazily.
  */
 export async function bundleScript(entryPoint, outdir) {
   const { outputFiles } = await build({

@@ -72,6 +72,8 @@ test('a broken site fails the build', async () => {
     'web/vite.config.js': "export default { root: import.meta.dirname, build: { outDir: '../dist/web' } };",
     'web/index.html': '<script type="module" src="./main.ts"></script>',
     'web/main.ts': '',
+    'web/graphiql/vite.config.js': 'export default { root: import.meta.dirname };',
+    'web/graphiql/index.html': '',
   };
   for (const [path, text] of Object.entries(files)) {
     await mkdir(dirname(join(checkout, path)), { recursive: true });
