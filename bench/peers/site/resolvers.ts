@@ -21,7 +21,9 @@ export function siteResolvers(peer: SitePeer): IResolvers {
 
       async postByUrl(_: unknown, { url }: { url: string }, context: unknown, { variableValues }) {
         const [viewer, number] = [viewerIn(context), numberOf(url)];
-        const rows = await peer.thread(viewer, number, variableValues.coerced['first'] as number);
+        // graphql-jit passes the values themselves, unlike graphql-js.
+        const { first } = (variableValues.coerced ?? variableValues) as { readonly first: number };
+        const rows = await peer.thread(viewer, number, first);
         const at = rows.findIndex(({ path }) => path.endsWith(number));
         const lines = rows.map((row) => lineView(row, viewer, rows[0]!.author_id));
         const line = lines[at];

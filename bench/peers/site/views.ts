@@ -53,6 +53,7 @@ export function threadView(first: ThreadRow): object {
     replyCount: first.thread_reply_count,
     firstPost: postView(first),
     isUnread: false,
+    isLocked: false,
     unreadReplyIds: none,
   };
   return { viewerFollowsThread: false, threadActivity: activity };
