@@ -26,7 +26,7 @@ export function channelManagers(stage: () => Stage): void {
   beforeAll(async () => {
     const [url] = stage().system.urls;
     owner = userClient(url, 'asha', await tokenOf(url, 'asha'));
-    [manager, member, guest] = await signUp(url, 'whimbrel', 'turnstone', 'redshank');
+    [manager, member, guest] = await signUp(url, 'magpiegoose', 'turnstone', 'redshank');
     id = (await owner.ask(`mutation { it: createChannel(input: { name: "${name}", access: OPEN }) { channel { id } } }`)).it.channel.id;
     for (const user of [manager, member]) await user.act('joinChannel', `id: "${id}"`);
     await owner.act('setChannelRole', `id: "${id}" user: "${manager.handle}" role: MANAGER`);

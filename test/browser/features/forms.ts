@@ -12,10 +12,10 @@ const creatingForms = [
   { path: '/settings/joining', field: 'note', submit: 'Create invitation link', query: '{ invitations { note } }' },
   { path: '/lists', field: 'title', submit: 'Create list', query: '{ lists { title } }' },
   {
-    path: '/moderation/case?handle=godwit',
+    path: '/moderation/case?handle=plainswanderer',
     field: 'words',
     submit: 'Add note',
-    query: '{ moderation { case(handle: "godwit") { person { history { words } } } } }',
+    query: '{ moderation { case(handle: "plainswanderer") { person { history { words } } } } }',
   },
 ];
 
@@ -34,7 +34,7 @@ export function forms(stage: () => Stage): void {
   beforeAll(async () => {
     const [url] = stage().system.urls;
     admin = userClient(url, 'asha', await tokenOf(url, 'asha'));
-    await signUp(url, 'godwit');
+    await signUp(url, 'plainswanderer');
     channelId = (await admin.ask('mutation { it: createChannel(input: { name: "Estuary", access: OPEN }) { channel { id } } }')).it.channel
       .id;
   });

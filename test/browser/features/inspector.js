@@ -47,7 +47,7 @@
     texts() {
       const spoken = ['aria-label', 'alt', 'title', 'placeholder'];
       const elements = [...document.body.querySelectorAll('*')].filter(
-        (each) => !each.closest('noscript, code, kbd, [translate=no], .post-text, .plain article .text'),
+        (each) => !each.closest('noscript, code, kbd, [translate=no], .findings [lang=en], .post-text, .plain article .text'),
       );
       const texts = elements.flatMap((each) => [
         ...spoken.map((name) => each.getAttribute(name)),
