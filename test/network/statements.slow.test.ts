@@ -1,5 +1,4 @@
-import pg from 'pg';
-import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { likeMutation } from '../../web/site/content/reactions/operations.generated.ts';
 import { notificationsQuery } from '../../web/site/feeds/notifications/operations.generated.ts';
 import { homeQuery } from '../../web/site/feeds/timelines/operations.generated.ts';
@@ -7,6 +6,7 @@ import { followMutation } from '../../web/site/graph/relationships/operations.ge
 import { measureDatabaseCost } from '../support/database-cost.ts';
 import { gql } from '../support/graphql-client.ts';
 import { tokenOf } from '../support/lived-in/log-in.ts';
+import { recordStatements, statementsOfEveryRound } from '../support/statements.ts';
 import { eventually } from '../support/wait-for.ts';
 import { startWholeSystem, type WholeSystem } from '../support/whole-system.ts';
 
@@ -14,10 +14,6 @@ import { startWholeSystem, type WholeSystem } from '../support/whole-system.ts';
 // round trip to PostgreSQL costs more than most statements do, so add one to these lists only if nothing in memory has the answer.
 
 const rounds = 5;
-
-/** These run at least once a second, so on a slow machine they could fall into every round. */
-const frequentTimers =
-  /^(session-beat|renew lease|find-checkpoint|update trackers\.sources|read starling\.\w+_checkpoints|has-push-subscriptions)/;
 
 let system: WholeSystem;
 let ada: string;
@@ -36,37 +32,12 @@ beforeAll(async () => {
   await system.setRegistration('OPEN');
   ada = await tokenOf(system.urls[0], 'ada');
   readers = await Promise.all(Array.from({ length: rounds }, (_, round) => register(`reader${round}`)));
-  await eventually(async () => !(await record(() => openHome(ada))).some((name) => !frequentTimers.test(name)), 'the caches are warm');
+  await eventually(async () => (await recordStatements(system, () => openHome(ada))).length === 0, 'the caches are warm');
 });
 afterAll(() => system?.stop());
 
-/** The names of the statements that this process sends, or else their texts, without the versions of schemas and lists of columns. */
-async function record(action: () => Promise<unknown>): Promise<string[]> {
-  await system.caughtUp();
-  const connection = pg.Connection.prototype;
-  const [bind, parse, query] = [vi.spyOn(connection, 'bind'), vi.spyOn(connection, 'parse'), vi.spyOn(connection, 'query')];
-  try {
-    await action();
-    await system.caughtUp();
-    return [
-      ...bind.mock.calls.flatMap(([bound]) => bound?.statement || []),
-      ...parse.mock.calls.flatMap(([{ name, text }]) => (name ? [] : text)),
-      ...query.mock.calls.map(([text]) => text),
-    ].map((name) => name.replace(/^([a-z]+)\d+ /, '$1 ').replace(/^(\w+ add \w+) \w+$/, '$1'));
-  } finally {
-    vi.restoreAllMocks();
-  }
-}
-
-/** Returns the statements that every round has sent, which leaves out those of background jobs. */
-async function statementsOf(action: (reader: string, round: number) => Promise<unknown>): Promise<string[]> {
-  let common: string[] | undefined;
-  for (const [round, reader] of readers.entries()) {
-    const sent = (await record(() => action(reader, round))).filter((name) => !frequentTimers.test(name));
-    common = common?.filter((name) => sent.includes(name) && sent.splice(sent.indexOf(name), 1)) ?? sent;
-  }
-  return common!.toSorted();
-}
+const statementsOf = (action: (reader: string, round: number) => Promise<unknown>) =>
+  statementsOfEveryRound(system, (round) => action(readers[round]!, round), rounds);
 
 const transaction = (...statements: string[]) => [
   'begin isolation level read committed',
@@ -82,7 +53,7 @@ const otherProjections = [
   ...transaction('statistics run-before', 'statistics read-slots', 'statistics count-events', 'statistics record-event-times'),
 ];
 
-test('the first home page of a visit looks up the session and the viewer’s reactions', async () => {
+test('the first home page of a visit looks up the session and the viewer’s row', async () => {
   const { readSide, gatewayServices } = system.node;
   for (const reader of readers) await send(followMutation, { input: { handle: 'ada' } }, reader);
   await send('mutation { createPost(input: { text: "Good morning" }) { post { id } } }', {}, ada);
@@ -92,7 +63,7 @@ test('the first home page of a visit looks up the session and the viewer’s rea
   await openHome(regular);
   await readSide!.database.query({ text: 'update starling.sessions set last_used_at = 1' });
   gatewayServices!.sessions.revalidate();
-  expect(await statementsOf(openHome)).toEqual(['find-session', 'known-marks']);
+  expect(await statementsOf(openHome)).toEqual(['find-session', 'known-viewers']);
   const used = await readSide!.database.query({ text: 'select from starling.sessions where last_used_at > 1' });
   expect(used).toHaveLength(rounds);
 });

@@ -7,7 +7,7 @@ import type { ViewerReactions, Relation } from './rows/viewer-state.ts';
 import type { PostRow } from './rows/post-row.ts';
 import type { UserRow } from './rows/user-row.ts';
 import { when, type MaybePromise } from '../../platform/maybe-promise.ts';
-import type { HydrationCache } from './ports/hydration.ts';
+import type { CachedViewer, HydrationCache } from './ports/hydration.ts';
 import type { ReadModel } from './ports/read-model.ts';
 
 /**
@@ -21,6 +21,7 @@ export class Loaders {
   #loaders: Map<string, unknown> | undefined;
   #minPosition: Position | undefined;
   #cache: HydrationCache | undefined;
+  #cachedViewer: MaybePromise<CachedViewer> | undefined;
 
   constructor({ readModel }: { readonly readModel: ReadModel }, viewerId: UserId | null) {
     this.#readModel = readModel;
@@ -34,7 +35,14 @@ export class Loaders {
 
   /** Ignores a cache that is older than a position this request has waited for. */
   useCache(cache: HydrationCache, position: Position): void {
-    if (this.#minPosition === undefined || comparePositions(position, this.#minPosition) >= 0) this.#cache = cache;
+    if (this.#minPosition !== undefined && comparePositions(position, this.#minPosition) < 0) return;
+    this.#cache = cache;
+    this.#cachedViewer = undefined;
+  }
+
+  /** Undefined for a visitor, and without a cache. */
+  get cachedViewer(): MaybePromise<CachedViewer> | undefined {
+    return this.#cachedViewer ?? this.#lookUpViewer();
   }
 
   shownUser(id: UserId): MaybePromise<UserRow | null> {
@@ -46,11 +54,15 @@ export class Loaders {
   }
 
   shownRelation(other: UserId, name: keyof Relation): MaybePromise<boolean> {
-    return when(this.#cache?.relation(this.#viewerId, other, name), (cached) => cached ?? this.relations.flag(other, name));
+    const cached = this.#cache?.relation(this.#viewerId, other, name);
+    return typeof cached === 'boolean' ? cached : this.#awaitRelation(cached, other, name);
   }
 
+  /** A page calls this three times for each post, so a hit allocates nothing. */
   shownReaction(post: PostRow, name: keyof ViewerReactions): MaybePromise<boolean> {
-    return when(this.#cache?.reaction(this.#viewer(), post, name), (cached) => cached ?? this.reactions.flag(post.id, name));
+    const viewer = this.cachedViewer;
+    if (viewer instanceof Promise) return this.#awaitReaction(viewer, post, name);
+    return viewer?.hasPost(name, post) ?? this.reactions.flag(post.id, name);
   }
 
   get users(): DataLoader<UserId, UserRow | null> {
@@ -77,6 +89,7 @@ export class Loaders {
     if (this.#minPosition !== undefined && comparePositions(position, this.#minPosition) <= 0) return;
     this.#loaders = undefined;
     this.#cache = undefined;
+    this.#cachedViewer = undefined;
     this.#minPosition = position;
   }
 
@@ -90,6 +103,26 @@ export class Loaders {
     this.#loaders ??= new Map();
     if (!this.#loaders.has(name)) this.#loaders.set(name, create());
     return this.#loaders.get(name) as Loader;
+  }
+
+  #lookUpViewer(): MaybePromise<CachedViewer> | undefined {
+    if (this.#cache === undefined || this.#viewerId === null) return undefined;
+    const found = (this.#cachedViewer = this.#cache.viewer(this.#viewerId));
+    // The callers handle a failure.
+    if (found instanceof Promise) found.then((row) => this.#cachedViewer === found && (this.#cachedViewer = row)).catch(() => undefined);
+    return found;
+  }
+
+  async #awaitReaction(viewer: Promise<CachedViewer>, post: PostRow, name: keyof ViewerReactions): Promise<boolean> {
+    return (await viewer).hasPost(name, post) ?? this.reactions.flag(post.id, name);
+  }
+
+  #awaitRelation(cached: Promise<boolean | undefined> | undefined, other: UserId, name: keyof Relation): MaybePromise<boolean> {
+    return when(cached, (known) => {
+      if (known !== undefined) return known;
+      const viewer = name === 'requested' ? this.cachedViewer : undefined;
+      return when(viewer, (row) => row?.has('possiblyRequested', other) !== false && this.relations.flag(other, name));
+    });
   }
 
   #viewer(): UserId {

@@ -35,8 +35,8 @@ export interface HydrationCache {
   showsAsAncestor(viewer: UserId | null, post: CachedPost): boolean;
   /** `id` is the quoting post. */
   quoteState(viewer: UserId | null, id: PostId): MaybePromise<'SHOWN' | 'REVOKED' | 'UNAVAILABLE'>;
-  /** Undefined if the caller has to query the database. */
-  reaction(viewer: UserId, post: PostRow, name: keyof ViewerReactions): MaybePromise<boolean | undefined>;
+  /** Use `Loaders.cachedViewer`, which calls this once per request. */
+  viewer(id: UserId): MaybePromise<CachedViewer>;
   /** Undefined if the caller has to query the database. */
   relation(viewer: UserId | null, other: UserId, name: keyof Relation): MaybePromise<boolean | undefined>;
   /** The options of a follow or request that exists. Undefined if the caller has to query the database. */
@@ -47,7 +47,22 @@ export interface HydrationCache {
   repostTime(reposter: UserId, position: Position): RepostTime | undefined;
   accountSummary(id: UserId): MaybePromise<AccountSummary>;
   /** Undefined if the caller has to query the database. */
-  postSummary(viewer: UserId | null, post: PostRow): MaybePromise<PostSummary | undefined>;
+  postSummary(viewer: CachedViewer | undefined, post: PostRow): MaybePromise<PostSummary | undefined>;
+}
+
+export type PostSet = keyof ViewerReactions | 'pinned';
+
+/** `possiblyRequested` has every account with a pending follow request from the viewer, and may have others. */
+export type ViewerSet = PostSet | 'followedThreads' | 'mutedThreads' | 'possiblyRequested';
+
+/** The sets of ids that are cached for one viewer. */
+export interface CachedViewer {
+  /** Undefined if the caller has to query the database. */
+  hasPost(set: PostSet, post: PostRow): boolean | undefined;
+  /** Undefined if the caller has to query the database. */
+  has(set: Exclude<ViewerSet, PostSet>, id: PostId | UserId): boolean | undefined;
+  /** False if the set may have members. */
+  isEmpty(set: ViewerSet): boolean;
 }
 
 /** Each method returns undefined if the caller has to query the database. */

@@ -8,7 +8,7 @@ import { live } from '../../../../src/network/model/sql/live-schema.ts';
 import { newPostId, type PostId } from '../../../../src/network/model/values/post-id.ts';
 import type { PostCreated } from '../../../../src/network/content/posts/events.ts';
 import { isDeletionInProgress } from '../../../../src/network/feeds/timelines/hydration/queries.ts';
-import { recentReactionsMax } from '../../../../src/network/feeds/timelines/hydration/reactions.ts';
+import { depths } from '../../../../src/network/feeds/timelines/hydration/viewer-row.ts';
 import { cachedRepliesMax } from '../../../../src/network/feeds/timelines/hydration/thread-links.ts';
 import { IndexedHydrationCache } from '../../../../src/network/feeds/timelines/hydration/cache.ts';
 import { loadTimelineIndex } from '../../../../src/network/feeds/timelines/memory/load.ts';
@@ -248,7 +248,7 @@ test('a like needs no query, and is counted once even if the count was cached af
   const { database } = readSide!;
   const late = new IndexedHydrationCache(database, log.id, {} as TimelineIndex, clock);
   const { row } = (await late.uncheckedPost(target.postId))!;
-  await late.reaction(ada, row, 'liked');
+  await late.viewer(ada);
   const event = { type: 'PostLiked', ...target } as const;
   const position = await append(ada, event);
   expect(await read(fast, ada, 1)).toContain('"likeCount":1,"viewerLikes":true');
@@ -332,13 +332,13 @@ test('a like still appears after it has dropped out of the viewer’s cached rea
   const liked = await post(cleo);
   const others = await system.node.readSide!.database.query<typeof liked>({
     text: `select id as "postId", author_id as "authorId" from ${live}.posts
-      where not exists (select from ${live}.likes where post_id = id and user_id = $1) order by place limit ${recentReactionsMax}`,
+      where not exists (select from ${live}.likes where post_id = id and user_id = $1) order by place limit ${depths[0]}`,
     values: [ada],
   });
   for (const each of [liked, ...others]) await append(ada, { type: 'PostLiked', ...each });
-  expect(others).toHaveLength(recentReactionsMax);
+  expect(others).toHaveLength(depths[0]);
   // This makes the gateway read the viewer's reactions again.
-  await append(ada, { type: 'PostBookmarked', postId: liked.postId });
+  await append(cleo, { type: 'AccountUnlocked' });
   await compare('many likes');
   await append(ada, { type: 'PostLiked', ...liked });
   await compare('a repeated like');

@@ -83,7 +83,9 @@ export function listMentionedUsers({ loaders, services, viewerId }: Context, pos
 
 /** Serves APIs that return all of these fields with every post. What the cache lacks is loaded with one statement for the whole page. */
 export function getPostSummary(context: Context, post: PostRow): MaybePromise<PostSummary> {
-  return when(context.loaders.cache?.postSummary(context.viewerId, post), (cached) => cached ?? loadPostSummary(context, post));
+  const { cache, cachedViewer } = context.loaders;
+  const cached = when(cachedViewer, (viewer) => cache?.postSummary(viewer, post));
+  return when(cached, (summary) => summary ?? loadPostSummary(context, post));
 }
 
 function loadPostSummary({ loaders, services, viewerId: viewer }: Context, post: PostRow): Promise<PostSummary> {

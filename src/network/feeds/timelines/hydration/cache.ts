@@ -3,19 +3,18 @@ import type { DomainEvent } from '../../../../events/event-types.ts';
 import type { LogId, UserId } from '../../../../events/ids.ts';
 import type { Position } from '../../../../events/position.ts';
 import type { Queryable } from '../../../../projections/postgres/database.ts';
-import type { Relation, ViewerReactions } from '../../../model/rows/viewer-state.ts';
 import type { PostId } from '../../../model/values/post-id.ts';
 import type { QuoteState } from '../../../content/quotes/queries.ts';
 import type { FollowOptions } from '../../../graph/follow-options/events.ts';
 import { rowWithCounts, type PostCounts, type PostRow } from '../../../model/rows/post-row.ts';
 import type { UserRow } from '../../../model/rows/user-row.ts';
 import { isDeletionInProgress, type CachedUser } from './queries.ts';
-import type { CachedPost, HydrationCache } from '../../../model/ports/hydration.ts';
+import type { CachedPost, CachedViewer, HydrationCache, PostSet } from '../../../model/ports/hydration.ts';
 import { positionToNumber } from '../memory/entry-lists.ts';
 import type { TimelineIndex } from '../memory/timeline-index.ts';
 import { all, when, type MaybePromise } from '../../../../platform/maybe-promise.ts';
 import { AccountDeletions } from './deletions.ts';
-import { hasReaction, reactionsTo } from './reactions.ts';
+import { RowCache } from './row-cache.ts';
 import { PageRows } from './page-rows.ts';
 import { noMentions, type ResolvedPost } from '../../../model/rows/resolved-post.ts';
 import { isBlocked, isHidden } from '../../../visibility/accounts-policy.ts';
@@ -23,11 +22,17 @@ import { canViewPost, isMeantFor, passesFeedRules } from '../../../visibility/po
 import type { AccountSummary, PostSummary } from '../../../model/rows/summaries.ts';
 import { ListCache } from '../../lists/cache.ts';
 import { ThreadCache } from './threads.ts';
-import { SummaryCache } from './summaries.ts';
+import { ViewerCache } from './viewers.ts';
+import type { Relation } from '../../../model/rows/viewer-state.ts';
+import { readAccountSummaries } from '../../../content/posts/account-summary-queries.ts';
 import type { ChannelRow } from '../../../model/values/channel.ts';
 import type { RepostTime } from '../../../model/values/repost-time.ts';
 
-const noReactions: ViewerReactions = { liked: false, reposted: false, bookmarked: false };
+/** These rows are small, so this size holds more users than the cache of profiles does. */
+const accountsBytesMax = 6 * 1024 ** 2;
+
+/** The events that change an `AccountSummary` without discarding the whole cache. */
+const accountEvents = new Set<DomainEvent['type']>(['PostCreated', 'PostDeleted', 'UserRegistered', 'AccountLocked', 'PrivacyChosen']);
 
 /**
  * Each row is read from PostgreSQL once, and updated or dropped when an event changes it. No row is specific to a pair of viewer and post,
@@ -38,7 +43,9 @@ export class IndexedHydrationCache implements HydrationCache {
   readonly deletions: AccountDeletions;
   readonly lists: ListCache;
   readonly threads: ThreadCache;
-  readonly #summaries: SummaryCache;
+  readonly #viewers: ViewerCache;
+  /** Only the Mastodon API and `User.staffRole` read these. */
+  readonly #accounts: RowCache<UserId, AccountSummary>;
   readonly #rows: PageRows;
   readonly #index: TimelineIndex;
 
@@ -46,8 +53,9 @@ export class IndexedHydrationCache implements HydrationCache {
     this.deletions = new AccountDeletions(() => isDeletionInProgress(database), clock);
     this.lists = new ListCache(database, index.relations, this.deletions);
     this.threads = new ThreadCache(database, index, this.deletions, (viewer, id) => this.#findPost(viewer, id));
-    this.#summaries = new SummaryCache(database, this.deletions);
-    this.#rows = new PageRows(database, logId, index, this.deletions);
+    this.#viewers = new ViewerCache(database, this.deletions);
+    this.#accounts = new RowCache((ids) => readAccounts(database, ids), this.deletions, accountsBytesMax);
+    this.#rows = new PageRows(database, logId, index, this.deletions, this.#viewers);
     this.#index = index;
   }
 
@@ -58,9 +66,12 @@ export class IndexedHydrationCache implements HydrationCache {
   apply(event: DomainEvent, user: UserId, position: Position, time: number): boolean {
     this.lists.apply(event, user);
     this.threads.apply(event);
-    this.#summaries.apply(event, user);
+    if (accountEvents.has(event.type)) this.#accounts.invalidate(user);
     if (event.type === 'AccountDeleted') this.deletions.begin();
-    return this.#rows.apply(event, user, position, time);
+    const hasCase = this.#rows.apply(event, user, position, time);
+    // This comes last, because the count of likes depends on what the user liked before.
+    this.#viewers.apply(event, user, positionToNumber(position));
+    return hasCase;
   }
 
   /** The entries' posts with current counts. Undefined if any of them was deleted. */
@@ -154,25 +165,27 @@ export class IndexedHydrationCache implements HydrationCache {
   }
 
   accountSummary(id: UserId): MaybePromise<AccountSummary> {
-    return this.#summaries.account(id);
+    return this.#accounts.get(id) as MaybePromise<AccountSummary>;
   }
 
-  postSummary(viewerId: UserId | null, post: PostRow): MaybePromise<PostSummary | undefined> {
-    const rows = all([
-      this.#rows.counts.get(post.id),
-      viewerId && this.#rows.reactions.get(viewerId),
-      viewerId && this.#summaries.viewer(viewerId),
-    ]);
-    return when(rows, ([counts, recent, viewer]) => {
-      const reactions = recent ? reactionsTo(recent, post.id, positionToNumber(post.position)) : noReactions;
-      // The cache does not know which thread a post belongs to.
-      if (reactions === undefined || viewer?.hasLeftThreads) return undefined;
-      return { pinned: viewer?.pins.includes(post.id) ?? false, muted: false, quotes: counts?.quoteCount ?? 0, ...reactions };
-    });
+  viewer(id: UserId): MaybePromise<CachedViewer> {
+    return this.#viewers.get(id);
   }
 
-  reaction(viewer: UserId, post: PostRow, name: keyof ViewerReactions): MaybePromise<boolean | undefined> {
-    return when(this.#rows.reactions.get(viewer), (recent) => hasReaction(recent![name], post.id, positionToNumber(post.position)));
+  /** Mirrors `readSummaries`, for a viewer who has muted no thread. Looking up each post's thread would cost as much as that statement. */
+  postSummary(viewer: CachedViewer | undefined, post: PostRow): MaybePromise<PostSummary | undefined> {
+    if (viewer && !viewer.isEmpty('mutedThreads')) return undefined;
+    const has = (name: PostSet) => (viewer ? viewer.hasPost(name, post) : false);
+    const [liked, reposted, bookmarked, pinned] = [has('liked'), has('reposted'), has('bookmarked'), has('pinned')];
+    if (liked === undefined || reposted === undefined || bookmarked === undefined || pinned === undefined) return undefined;
+    return when(this.#rows.counts.get(post.id), (counts) => ({
+      liked,
+      reposted,
+      bookmarked,
+      pinned,
+      muted: false,
+      quotes: counts?.quoteCount ?? 0,
+    }));
   }
 
   relation(viewer: UserId | null, other: UserId, name: keyof Relation): MaybePromise<boolean | undefined> {
@@ -209,6 +222,11 @@ export class IndexedHydrationCache implements HydrationCache {
       cached?.hasFollowRequests && !this.#index.relations.follows(follower, followee) ? undefined : false,
     );
   }
+}
+
+async function readAccounts(db: Queryable, ids: readonly UserId[]): Promise<Map<UserId, AccountSummary>> {
+  const summaries = await readAccountSummaries(db, { viewer: null, ids });
+  return new Map(ids.map((id, index) => [id, summaries[index]!]));
 }
 
 function mergeCounts(row: PostRow, counts: PostCounts | null, author: CachedUser | null): PostRow | null {

@@ -10,7 +10,7 @@ import type { CachedPost } from '../../../model/ports/hydration.ts';
 import { positionToNumber } from '../memory/entry-lists.ts';
 import type { TimelineIndex } from '../memory/timeline-index.ts';
 import type { AccountDeletions } from './deletions.ts';
-import { bytesOfReactions, hasReaction, readRecentReactions, withLike, type RecentReactions } from './reactions.ts';
+import type { ViewerCache } from './viewers.ts';
 import { RowCache } from './row-cache.ts';
 import { noMentions } from '../../../model/rows/resolved-post.ts';
 import { mentionedHandles } from '../../../content/posts/details.ts';
@@ -26,10 +26,10 @@ export class PageRows {
   readonly posts: RowCache<PostId, CachedPost>;
   readonly users: RowCache<UserId, CachedUser>;
   readonly channels: RowCache<UserId, ChannelRow>;
-  readonly reactions: RowCache<UserId, RecentReactions>;
+  readonly #viewers: ViewerCache;
   readonly #index: TimelineIndex;
 
-  constructor(database: Queryable, logId: LogId, index: TimelineIndex, deletions: AccountDeletions) {
+  constructor(database: Queryable, logId: LogId, index: TimelineIndex, deletions: AccountDeletions, viewers: ViewerCache) {
     this.counts = new RowCache(
       (ids) => readCounts(database, ids),
       deletions,
@@ -39,12 +39,7 @@ export class PageRows {
     this.posts = new RowCache((ids) => readPosts(database, logId, ids), deletions);
     this.users = new RowCache((ids) => readUsers(database, ids), deletions);
     this.channels = new RowCache((ids) => findChannels(database, ids), deletions);
-    this.reactions = new RowCache(
-      (ids) => readRecentReactions(database, ids),
-      deletions,
-      undefined,
-      (row) => bytesOfReactions(row!),
-    );
+    this.#viewers = viewers;
     this.#index = index;
   }
 
@@ -88,7 +83,6 @@ export class PageRows {
       case 'PostBookmarked':
       case 'BookmarkRemoved':
         this.counts.invalidate(event.postId);
-        this.reactions.invalidate(user);
         return true;
       case 'UserRegistered':
       case 'RemoteActorChanged':
@@ -126,12 +120,9 @@ export class PageRows {
 
   /** Likes are most of all writes, and concern the posts that most pages show. */
   #applyLike(user: UserId, id: PostId, isLiked: boolean, place: number): void {
-    const [counts, recent] = [this.counts.peek(id), this.reactions.peek(user)];
-    const updated = counts && recent && counts.upTo < place && recent.upTo < place && withLike(recent, id, isLiked);
-    if (updated) this.reactions.replace(user, updated);
-    else this.reactions.invalidate(user);
+    const counts = this.counts.peek(id);
     // The log also records repeated likes, which do not count.
-    const wasLiked = updated ? hasReaction(recent.liked, id, counts.place) : undefined;
+    const wasLiked = counts && counts.upTo < place ? this.#viewers.likedBefore(user, id, place) : undefined;
     if (!counts || wasLiked === undefined) this.counts.invalidate(id);
     else this.counts.replace(id, { ...counts, likeCount: counts.likeCount + Number(isLiked) - Number(wasLiked) });
   }

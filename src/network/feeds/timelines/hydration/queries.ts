@@ -82,22 +82,6 @@ export async function readUsers(db: Queryable, ids: readonly UserId[]): Promise<
   );
 }
 
-export interface ViewerSummary {
-  readonly pins: readonly PostId[];
-  readonly hasLeftThreads: boolean;
-}
-
-export async function readViewerSummaries(db: Queryable, ids: readonly UserId[]): Promise<Map<UserId, ViewerSummary>> {
-  const found = await db.query<ViewerSummary & { id: UserId }>({
-    name: 'known-viewers',
-    text: `select id, to_json(array(select post_id from ${live}.pins where user_id = viewer.id)) as pins,
-        exists (select from ${live}.left_threads where user_id = viewer.id offset 0) as "hasLeftThreads"
-      from unnest($1::uuid[]) as viewer (id)`,
-    values: [plainArray(ids)],
-  });
-  return new Map(found.map(({ id, ...summary }) => [id, summary]));
-}
-
 /** A deleted account's rows are removed in batches, without events. */
 export async function isDeletionInProgress(db: Queryable): Promise<boolean> {
   return (await db.query({ name: 'anybody-leaving', text: `select from ${live}.absences where state = 'leaving' limit 1` })).length > 0;
