@@ -101,9 +101,10 @@ test('a follow checks the account and the relationship, and its response reads t
   expect(statements).toEqual(['users-by-id', 'relations', ...network, 'known-people', ...otherProjections].toSorted());
 });
 
-test('a page of notifications is one statement, including what has been read and who is a new member', async () => {
+test('an unchanged first page of notifications needs no statement, and any other page one, including what has been read', async () => {
   const openPage = async (after?: string) => (await send(notificationsQuery, { first: 3, exceptGroups: [], after }, ada)).page;
   const { edges, pageInfo } = await openPage();
   expect(edges.length + (await openPage(pageInfo.endCursor)).edges.length).toBe(6);
-  for (const after of [undefined, pageInfo.endCursor]) expect(await statementsOf(() => openPage(after))).toEqual(['notifications desc']);
+  expect(await statementsOf(() => openPage(pageInfo.endCursor))).toEqual(['notifications desc']);
+  expect(await statementsOf(() => Promise.all([openPage(), send('{ unreadNotifications }', {}, ada)]))).toEqual([]);
 });

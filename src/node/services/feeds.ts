@@ -44,7 +44,7 @@ export function startFeeds(wiring: Wiring, earlier: Earlier): FeedsServices {
   const { outbound, about, health, siteKey, numericIds, mutedWords } = earlier;
   const timelines = startTimelineServices(wiring, earlier);
   const readMarkers = createReadMarkers(ports.database, engine.logId);
-  const readWatchers = new ReadWatchers(ports);
+  const readWatchers = new ReadWatchers(ports, timelines.timelinePages.onMarkerChange);
   stack.push('watchers of read notifications', () => readWatchers.close());
   const channelWatchers = new ChannelWatchers(ports);
   stack.push('watchers of channels', () => channelWatchers.close());

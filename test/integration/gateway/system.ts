@@ -168,7 +168,7 @@ export async function startSystem(
     pushNotifier: { push: async () => undefined },
     webPush: { push: async () => undefined, publicKey: async () => '', ownServices: [], canSend: false, wake() {}, async close() {} },
     readMarkers: createReadMarkers(counted, log.id),
-    readWatchers: new ReadWatchers({ ...ports, transport, space: 'test' }),
+    readWatchers: new ReadWatchers({ ...ports, database, transport, space: 'test' }, timelines.timelinePages.onMarkerChange),
     notificationFeed: {} as NetworkServices['notificationFeed'],
     trackers: createTrackerStore(counted),
     systemStreams,

@@ -74,7 +74,7 @@ async function observeWhileRunning(projected: Projected): Promise<void> {
   const { database } = projected;
   const [gateway, withoutIndex] = [startGateway(projected, indexBytes), startGateway(projected, 0)];
   const index = await vi.waitUntil(() => gateway.memory.index, polling);
-  const cache = () => (gateway.memory.cache ??= new IndexedHydrationCache(database, log.id, index, clock));
+  const cache = () => (gateway.memory.cache ??= new IndexedHydrationCache(database, log, index, clock));
   const reach = (position: Position) =>
     vi.waitUntil(() => [gateway, withoutIndex].every(({ feed }) => comparePositions(feed.position, position) >= 0), polling);
 
@@ -113,7 +113,7 @@ async function observeAfterReplay({ database }: Projected): Promise<void> {
   const rebuilt = await replay({ projections: [networkProjection], log, database, clock: systemClock, logger: silentLogger });
   expect(rebuilt.projections).toMatchObject([{ outcome: 'equal' }]);
   const index = await database.transaction({ readOnly: true }, (session) => loadTimelineIndex(session, log, indexBytes));
-  const cache = new IndexedHydrationCache(database, log.id, index, clock);
+  const cache = new IndexedHydrationCache(database, log, index, clock);
   for (const { scenario, seen } of results.values()) {
     seen['sqlAfterReplay'] = await visibleInSql(database, log.id, scenario);
     seen['memoryAfterRestart'] = await visibleInMemory(index, cache, scenario);

@@ -30,7 +30,7 @@ export async function markChannelRead(
   const position = chosen ?? (await services.logTail());
   if (position && (await advanceChannelMarker(services.database, viewerId, channelId, position))) {
     services.channelWatchers.publishRead(viewerId, channelId);
-    if (!chosen) services.readWatchers.publish(viewerId);
+    await (chosen ? services.readWatchers.changes.announce(viewerId) : services.readWatchers.publish(viewerId));
   }
   return { ok: true, channelId };
 }
@@ -42,7 +42,7 @@ export async function markAllChannelsRead(context: Context): Promise<Result> {
   const tail = await services.logTail();
   if (tail) await advanceAllChannelMarkers(services.database, viewerId, tail);
   services.channelWatchers.publishRead(viewerId, null);
-  services.readWatchers.publish(viewerId);
+  await services.readWatchers.publish(viewerId);
   return { ok: true };
 }
 
@@ -69,5 +69,5 @@ async function mark(context: Context, postIds: readonly PostId[]): Promise<void>
   const viewerId = viewerOf(context);
   const threads = await markPosts(database, viewerId, postIds);
   for (const channelId of new Set(threads.flatMap((thread) => thread.channelId ?? []))) channelWatchers.publishRead(viewerId, channelId);
-  if (threads.some(({ mayHaveNotified }) => mayHaveNotified)) readWatchers.publish(viewerId);
+  if (threads.some(({ mayHaveNotified }) => mayHaveNotified)) await readWatchers.publish(viewerId);
 }

@@ -3,11 +3,14 @@ import type { LogId, UserId } from '../../../events/ids.ts';
 import { positionParameter, positionOrNull, shifted, type Position } from '../../../events/position.ts';
 import { boundsOf, type Order, type Page, type PageRange } from '../../../projections/pages.ts';
 import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
+import { hasExpiringFilter } from '../../graph/filters/queries.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import { sharedStatement } from '../../model/sql/shared-statement.ts';
-import { filterValues, withoutCleared, type NotificationFilter } from './filter.ts';
+import { filterValues, noFilter, withoutCleared, type NotificationFilter } from './filter.ts';
 import { pageParameters, selectOne, selectPage, wantedPage, type PageParameter } from './list-sql.ts';
 import { isUnread, type Inclusions, type KindSelection, type NotificationRow } from './notification.ts';
+import { newPostSource } from './new-posts.ts';
+import { threadSource } from './of-threads.ts';
 import type { ReadState } from './read-markers.ts';
 import { toCheckedRow, withColumns, type CheckedRow, type NotificationColumns } from './row-sql.ts';
 
@@ -23,16 +26,41 @@ export interface NotificationsAsOf {
   readonly notifications: readonly (NotificationRow | null)[];
 }
 
+/** What decides how long a page or a count stays right. */
+export interface Validity {
+  readonly position: Position | null;
+  /** The recipient follows a thread, or is notified about someone's posts, so a new post can concern them without naming them. */
+  readonly followsPosts: boolean;
+  /** It can change with time alone. */
+  readonly expires: boolean;
+}
+
+export type NotificationPage = Page<NotificationRow> & Validity;
+export type CountSelection = Pick<NotificationFilter, 'list' | keyof KindSelection>;
+
 /** A page or key without notifications has one row, with only the checkpoint. */
 type Found = { readonly read_at: string | null } & (NotificationColumns | { readonly place: null });
 
 const checkpointSql = `(select place from starling.checkpoints where projection = '${live}') as read_at`;
 
+type ValidityColumns = { readonly read_at: string | null; readonly follows_posts: boolean; readonly expires: boolean };
+
+const asker = { recipient: 'asked.viewer', filter: noFilter(true) } as const;
+const validityColumns = `${checkpointSql}, ${threadSource.hasRows(asker)} or ${newPostSource.hasRows(asker)} as follows_posts,
+  ${hasExpiringFilter(asker.recipient)} as expires`;
+
+const toValidity = (logId: LogId, { read_at, follows_posts, expires }: ValidityColumns): Validity => ({
+  position: positionOrNull(logId, read_at),
+  followsPosts: follows_posts,
+  expires,
+});
+
 const definePages = (order: Order) =>
-  sharedStatement<Found, PageParameter>(
+  sharedStatement<Found & ValidityColumns, PageParameter>(
     `notifications ${order}`,
     pageParameters,
-    `select ${checkpointSql}, rows.* from ${wantedPage} left join lateral (${withColumns(selectPage(order))} offset 0) rows on true`,
+    `select validity.*, rows.* from (select ${validityColumns} offset 0) validity,
+      ${wantedPage} left join lateral (${withColumns(selectPage(order))} offset 0) rows on true`,
   );
 
 const selectPages = { first: definePages('desc'), last: definePages('asc') };
@@ -43,10 +71,11 @@ const selectPages = { first: definePages('desc'), last: definePages('asc') };
  */
 const isReadElsewhere = `(details ->> 'isRead')::boolean or (details #>> '{thread,place}')::bigint <= wanted.above`;
 
-const selectCounts = sharedStatement<{ count: number; checks: number }, PageParameter>(
+const selectCounts = sharedStatement<{ count: number; checks: number } & ValidityColumns, PageParameter>(
   'count-notifications',
   pageParameters,
-  `select count(*) filter (where (${isReadElsewhere}) is not true)::int as count, count(details -> 'filterCheck')::int as checks
+  `select ${validityColumns},
+    count(*) filter (where (${isReadElsewhere}) is not true)::int as count, count(details -> 'filterCheck')::int as checks
   from ${wantedPage}, lateral (${selectPage('desc')}) page`,
 );
 
@@ -62,13 +91,13 @@ export async function readNotifications(
   recipient: UserId,
   range: PageRange,
   filter: NotificationFilter = {},
-): Promise<Page<NotificationRow>> {
-  async function read(part: PageRange): Promise<Page<CheckedRow>> {
+): Promise<NotificationPage> {
+  async function read(part: PageRange): Promise<Page<CheckedRow> & Validity> {
     const found = await selectPages[part.take](db, pageValues(recipient, part, part.count + 1, filter));
     const all = found.flatMap((columns) => (columns.place === null ? [] : toCheckedRow(logId, recipient, columns)));
     const [rows, hasMore, isFirst] = [all.slice(0, part.count), all.length > part.count, part.take === 'first'];
-    const position = positionOrNull(logId, found[0]!.read_at);
-    return { rows: isFirst ? rows : rows.toReversed(), hasNextPage: isFirst && hasMore, hasPreviousPage: !isFirst && hasMore, position };
+    const validity = toValidity(logId, found[0]!);
+    return { rows: isFirst ? rows : rows.toReversed(), hasNextPage: isFirst && hasMore, hasPreviousPage: !isFirst && hasMore, ...validity };
   }
   const page = await fillPage(read, range);
   const { take, after, before, isOneWay } = range;
@@ -81,7 +110,7 @@ export async function readNotifications(
 }
 
 /** If the recipient's filters remove notifications about new posts, this reads on until the page is full. */
-async function fillPage(read: (range: PageRange) => Promise<Page<CheckedRow>>, range: PageRange): Promise<Page<NotificationRow>> {
+async function fillPage(read: (range: PageRange) => Promise<Page<CheckedRow> & Validity>, range: PageRange): Promise<NotificationPage> {
   const isNewestFirst = range.take === 'first';
   const [cursor, hasMore] = isNewestFirst ? (['after', 'hasNextPage'] as const) : (['before', 'hasPreviousPage'] as const);
   const inReadingOrder = <Row>(all: readonly Row[]) => (isNewestFirst ? all : all.toReversed());
@@ -133,16 +162,22 @@ export async function findNotifications(db: Queryable, logId: LogId, keys: reado
 }
 
 /** Counts the unread notifications, up to `max`. */
-export async function countNotifications(
+export async function countNotifications(...args: Parameters<typeof readNotificationCount>): Promise<number> {
+  return (await readNotificationCount(...args)).count;
+}
+
+export async function readNotificationCount(
   db: Queryable,
   recipient: UserId,
   read: ReadState,
   max: number,
-  selection: Pick<NotificationFilter, 'list' | keyof KindSelection> = {},
-): Promise<number> {
+  selection: CountSelection = {},
+): Promise<Validity & { readonly count: number }> {
   const range: PageRange = { take: 'first', count: max, before: read.upTo };
   const filter = { ...selection, except: read.singles.map((position) => ({ position })) };
   const [found] = await selectCounts(db, pageValues(recipient, range, max, filter));
-  if (found!.checks === 0) return found!.count;
-  return (await readNotifications(db, read.upTo.logId, recipient, range, filter)).rows.filter((row) => isUnread(row, read.upTo)).length;
+  const validity = toValidity(read.upTo.logId, found!);
+  if (found!.checks === 0) return { ...validity, count: found!.count };
+  const { rows } = await readNotifications(db, read.upTo.logId, recipient, range, filter);
+  return { ...validity, count: rows.filter((row) => isUnread(row, read.upTo)).length };
 }

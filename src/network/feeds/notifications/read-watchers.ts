@@ -5,10 +5,11 @@ import type { Logger } from '../../../platform/logger.ts';
 import type { Transport, Stop } from '../../../transport/transport.ts';
 import type { Metrics } from '../../../platform/metrics.ts';
 import { isRecord } from '../../../platform/json.ts';
+import { MarkerChanges, type MarkerChangePorts, type OnMarkerChange } from './marker-changes.ts';
 
 // An event has no content. The state is read when the event is sent, so one that is lost between gateways shows up with the next.
 
-interface Ports {
+interface Ports extends MarkerChangePorts {
   readonly transport: Transport;
   readonly space: string;
   readonly logger: Logger;
@@ -21,17 +22,22 @@ const newItem = () => ({ loaded: true, isRemoved: false, [field]: {} });
 
 /** One gateway's `readNotifications` subscriptions. */
 export class ReadWatchers {
+  readonly changes: MarkerChanges;
   readonly #ports: Ports;
   readonly #subject: string;
   readonly #subscription: Promise<Stop>;
   readonly #byViewer = new SetsByKey<UserId, LiveStream<LiveItem>>();
 
-  constructor(ports: Ports) {
+  constructor(ports: Ports, onChange: OnMarkerChange) {
+    this.changes = new MarkerChanges(ports, onChange);
     this.#ports = ports;
     this.#subject = `starling.${ports.space}.read`;
     this.#subscription = ports.transport.subscribe(this.#subject, ({ type, format, body }) => {
-      if (type === kind.type && format === kind.format && isRecord(body))
-        for (const stream of this.#byViewer.get(body['user'] as UserId)) stream.push(newItem());
+      if (type !== kind.type || format !== kind.format || !isRecord(body)) return;
+      const user = body['user'] as UserId;
+      // This message can overtake the announcement, and the subscribers must not get a cached count.
+      onChange(user);
+      for (const stream of this.#byViewer.get(user)) stream.push(newItem());
     });
     this.#subscription.catch((error: unknown) => ports.logger.warn({ err: error }, 'could not subscribe to read notifications'));
   }
@@ -51,12 +57,14 @@ export class ReadWatchers {
     return stream;
   }
 
-  /** Notifies the user's subscriptions on all gateways. */
-  publish(user: UserId): void {
+  /** Notifies the user's subscriptions and the caches on all gateways. */
+  publish(user: UserId): Promise<void> {
     this.#ports.transport.publish(this.#subject, { ...kind, body: { user } });
+    return this.changes.announce(user);
   }
 
   async close(): Promise<void> {
+    await this.changes.close();
     await this.#subscription.then((stop) => stop()).catch(() => undefined);
   }
 }

@@ -9,7 +9,8 @@ import type { Context } from '../../model/context.ts';
 import { waitForAtLeast, type AtLeast } from '../../model/read-your-writes.ts';
 import type { Result } from '../../model/result.ts';
 import type { NotificationItem } from '../timelines/subscriptions/items.ts';
-import { countNotifications, findNotifications, readNotifications } from './queries.ts';
+import { readPage, readUnreadCount } from './cached-reads.ts';
+import { findNotifications, readNotifications } from './queries.ts';
 import type { NotificationFilter, ReactionGroup } from './filter.ts';
 import { isGroup } from './group.ts';
 import { findGroupBounds, findSkippingBound, summarizeGroups, type Bounds, type GroupSummary } from './group-queries.ts';
@@ -26,24 +27,21 @@ interface ListSelection extends KindSelection {
   readonly only?: NotificationList | null;
 }
 
-const toSelection = ({ only, ...selection }: ListSelection) => ({ list: only ?? 'ALL', kinds: selectedKinds(selection) });
+const toSelection = ({ only, ...selection }: ListSelection) => ({ list: only ?? 'ALL', ...selection });
 
 export async function listNotifications(
   context: Context,
   range: PageRange,
   { exceptGroups, atLeast, ...selection }: ListSelection & AtLeast & { readonly exceptGroups?: readonly string[] | null },
 ): Promise<Page<NotificationRow>> {
-  const { database, logId } = context.services;
-  const viewerId = viewerOf(context);
+  viewerOf(context);
   await waitForAtLeast(context, ['network'], atLeast);
   const except = checkGroups(exceptGroups ?? []).map((group) => ({ group }));
-  const page = await readNotifications(database, logId, viewerId, range, { ...toSelection(selection), except });
-  if (page.rows.length > 0) await context.services.hydration.attachCache(context.loaders);
-  return page;
+  return readPage(context, range, { ...toSelection(selection), except });
 }
 
 export function filterNotifications(context: Context, range: PageRange, filter: NotificationFilter): Promise<Page<NotificationRow>> {
-  return readNotifications(context.services.database, context.services.logId, viewerOf(context), range, filter);
+  return readPage(context, range, filter);
 }
 
 /** Returns null unless the id belongs to one of the viewer's notifications. */
@@ -82,9 +80,9 @@ export function acceptNotificationSender(context: Context, input: OtherUserInput
 }
 
 export async function countUnreadNotifications(context: Context, { atLeast, ...selection }: ListSelection & AtLeast): Promise<number> {
-  const viewerId = viewerOf(context);
+  viewerOf(context);
   await waitForAtLeast(context, ['network'], atLeast);
-  return countNotifications(context.services.database, viewerId, await getReadState(context), unreadMax, toSelection(selection));
+  return readUnreadCount(context, unreadMax, toSelection(selection));
 }
 
 export function watchNotifications(context: Context, args: ResumeArguments & KindSelection): LiveStream<NotificationItem> {
@@ -105,7 +103,7 @@ export async function getReadMarker(context: Context): Promise<Position> {
 export async function markNotificationsRead(context: Context, upTo: Position): Promise<Result> {
   const { readMarkers, readWatchers } = context.services;
   await readMarkers.set(viewerOf(context), upTo);
-  readWatchers.publish(viewerOf(context));
+  await readWatchers.publish(viewerOf(context));
   return { ok: true };
 }
 
@@ -117,7 +115,7 @@ export async function markNotificationRead(context: Context, id: string): Promis
   const notification = await getNotification(context, id);
   if (notification === null) return { ok: true };
   await readMarkers.add(viewerId, notification.position);
-  readWatchers.publish(viewerId);
+  await readWatchers.publish(viewerId);
   return { ok: true };
 }
 

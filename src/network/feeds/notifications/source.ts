@@ -10,7 +10,7 @@ import type { NotificationKind } from './notification.ts';
 export interface Source {
   readonly kinds: readonly NotificationKind[];
   /** A cheap condition that holds whenever `rows` is not empty. */
-  hasRows(scope: SourceScope): string;
+  hasRows(scope: Omit<SourceScope, 'nearest'>): string;
   /**
    * Selects `place`, `kind`, `actor`, `post_id` and `notified_at`, and any columns that the other functions need. An index must have the
    * rows in the order of `place`. To combine several such lists, restrict each with `nearest`.

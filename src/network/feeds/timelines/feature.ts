@@ -14,7 +14,10 @@ export const timelinesFeature: Feature = {
 
 declare module '../../model/context.ts' {
   interface NetworkServices {
-    readonly timelinePages: Pick<TimelinePages, 'home' | 'fetchedDates' | 'list' | 'cachedLists' | 'public' | 'profiles' | 'channel'>;
+    readonly timelinePages: Pick<
+      TimelinePages,
+      'home' | 'fetchedDates' | 'list' | 'cachedLists' | 'public' | 'profiles' | 'channel' | 'cachedNotifications' | 'onMarkerChange'
+    >;
     readonly liveFeed: LiveFeed;
   }
 }

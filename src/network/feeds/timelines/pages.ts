@@ -22,6 +22,7 @@ import { FreshCounts } from './hydration/fresh-counts.ts';
 import { findPage, homePage, listPage, profilePage, publicPage, type IndexedPage, type PageFinder } from './memory/pages.ts';
 import type { TimelineReads } from './reads.ts';
 import type { ListId } from '../lists/events.ts';
+import type { NotificationCache } from '../notifications/cache.ts';
 import type { OwnedLists } from '../lists/queries.ts';
 
 /**
@@ -95,6 +96,16 @@ export class TimelinePages implements Hydration {
   async cachedLists(owner: UserId): Promise<OwnedLists | undefined> {
     return (await this.#currentCache())?.cache.lists.ownedBy(owner);
   }
+
+  /** Like `attachCache`. The notifications reflect every event up to `position`. Undefined if the caller has to query the database. */
+  async cachedNotifications(loaders: CacheConsumer): Promise<{ cache: NotificationCache; position: Position } | undefined> {
+    const current = await this.#currentCache();
+    if (current) loaders.useCache(current.cache, current.position);
+    return current && { cache: current.cache.notifications, position: current.position };
+  }
+
+  /** Drops what depends on the read markers of this user, or of everyone. */
+  readonly onMarkerChange = (user?: UserId): void => this.#updater.cache?.notifications.invalidate(user);
 
   async public(viewer: UserId | null, range: PageRange, counts: Counts): Promise<Connection<PostRow>> {
     const { readModel, log } = this.#ports;
@@ -235,7 +246,7 @@ export class TimelinePages implements Hydration {
     const { database, log, clock } = this.#ports;
     const updater = this.#updater;
     if (this.#checked?.positions === undefined || updater.index !== index) return undefined;
-    const cache = (updater.cache ??= new IndexedHydrationCache(database, log.id, index, clock));
+    const cache = (updater.cache ??= new IndexedHydrationCache(database, log, index, clock));
     await cache.deletions.poll();
     return cache;
   }

@@ -44,6 +44,10 @@ export function findRulesAfter(db: Queryable, user: UserId | undefined) {
 const notificationFilters = (viewer: UserSql): string => `${live}.filters where filters.user_id = ${viewer}
   and 'notifications' = any(filters.contexts) and coalesce(filters.expires_at > extract(epoch from now()) * 1000, true)`;
 
+/** An SQL condition: a filter of the viewer's notifications will expire, which no event records. */
+export const hasExpiringFilter = (viewer: UserSql): string =>
+  `exists (select from ${notificationFilters(viewer)} and filters.expires_at is not null offset 0)`;
+
 const hasKeywordIn = (pattern: string): string => `exists (select from ${filterKeywords} and strpos(${pattern}, keywords.pattern) > 0)`;
 
 /**

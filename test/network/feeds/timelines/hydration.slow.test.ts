@@ -229,7 +229,7 @@ test('a post is counted once, even if its author was cached after the read model
   const { log, readSide, clock } = system.node;
   const cache = new IndexedHydrationCache(
     readSide!.database,
-    log.id,
+    log,
     { relations: { isInactive: () => false } } as unknown as TimelineIndex,
     clock,
   );
@@ -246,7 +246,7 @@ test('a like needs no query, and is counted once even if the count was cached af
   await withoutStatements(1);
   const { log, readSide, clock } = system.node;
   const { database } = readSide!;
-  const late = new IndexedHydrationCache(database, log.id, {} as TimelineIndex, clock);
+  const late = new IndexedHydrationCache(database, log, {} as TimelineIndex, clock);
   const { row } = (await late.uncheckedPost(target.postId))!;
   await late.viewer(ada);
   const event = { type: 'PostLiked', ...target } as const;
@@ -296,7 +296,7 @@ test('a cache that has not seen an unfollow does not judge a followers-only repl
   await append(ben, { type: 'UserUnfollowed', followeeId: iris });
   const reply = await post(iris, { inReplyTo: root, details: { visibility: 'followers' } });
   await system.caughtUp();
-  const { threads } = new IndexedHydrationCache(database, log.id, index, clock);
+  const { threads } = new IndexedHydrationCache(database, log, index, clock);
   expect(await threads.line(ben, reply.postId)).toBeUndefined();
   expect(await threads.descendantIds(ben, root.postId, 5)).toBeUndefined();
 });

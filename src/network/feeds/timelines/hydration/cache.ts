@@ -1,6 +1,7 @@
 import type { Clock } from '../../../../platform/clock.ts';
 import type { DomainEvent } from '../../../../events/event-types.ts';
-import type { LogId, UserId } from '../../../../events/ids.ts';
+import type { EventLog } from '../../../../events/event-log.ts';
+import type { UserId } from '../../../../events/ids.ts';
 import type { Position } from '../../../../events/position.ts';
 import type { Queryable } from '../../../../projections/postgres/database.ts';
 import type { PostId } from '../../../model/values/post-id.ts';
@@ -21,6 +22,7 @@ import { isBlocked, isHidden } from '../../../visibility/accounts-policy.ts';
 import { canViewPost, isMeantFor, passesFeedRules } from '../../../visibility/policy.ts';
 import type { AccountSummary, PostSummary } from '../../../model/rows/summaries.ts';
 import { ListCache } from '../../lists/cache.ts';
+import { NotificationCache } from '../../notifications/cache.ts';
 import { ThreadCache } from './threads.ts';
 import { ViewerCache } from './viewers.ts';
 import type { Relation } from '../../../model/rows/viewer-state.ts';
@@ -42,6 +44,7 @@ const accountEvents = new Set<DomainEvent['type']>(['PostCreated', 'PostDeleted'
 export class IndexedHydrationCache implements HydrationCache {
   readonly deletions: AccountDeletions;
   readonly lists: ListCache;
+  readonly notifications: NotificationCache;
   readonly threads: ThreadCache;
   readonly #viewers: ViewerCache;
   /** Only the Mastodon API and `User.staffRole` read these. */
@@ -49,9 +52,10 @@ export class IndexedHydrationCache implements HydrationCache {
   readonly #rows: PageRows;
   readonly #index: TimelineIndex;
 
-  constructor(database: Queryable, logId: LogId, index: TimelineIndex, clock: Clock) {
+  constructor(database: Queryable, { id: logId, namespace }: Pick<EventLog, 'id' | 'namespace'>, index: TimelineIndex, clock: Clock) {
     this.deletions = new AccountDeletions(() => isDeletionInProgress(database), clock);
     this.lists = new ListCache(database, index.relations, this.deletions);
+    this.notifications = new NotificationCache({ database, namespace, relations: index.relations, deletions: this.deletions });
     this.threads = new ThreadCache(database, index, this.deletions, (viewer, id) => this.#findPost(viewer, id));
     this.#viewers = new ViewerCache(database, this.deletions);
     this.#accounts = new RowCache((ids) => readAccounts(database, ids), this.deletions, accountsBytesMax);
@@ -65,6 +69,7 @@ export class IndexedHydrationCache implements HydrationCache {
    */
   apply(event: DomainEvent, user: UserId, position: Position, time: number): boolean {
     this.lists.apply(event, user);
+    this.notifications.apply(event, user, position, time);
     this.threads.apply(event);
     if (accountEvents.has(event.type)) this.#accounts.invalidate(user);
     if (event.type === 'AccountDeleted') this.deletions.begin();

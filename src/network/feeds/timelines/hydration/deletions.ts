@@ -27,6 +27,10 @@ export class AccountDeletions {
     this.begin();
   }
 
+  get isRunning(): boolean {
+    return this.#times !== undefined;
+  }
+
   begin(): void {
     const now = this.#clock.monotonicMs();
     this.#times = { startedAt: now, round: now, polledAt: now };

@@ -152,9 +152,7 @@ export class IndexUpdater {
       const { event, user, position, posted } = enriched;
       const post = posts[at];
       if (event.type === 'PostEdited') index.edit(event, enriched.time, post);
-      // The index does not know which channels notify by default.
-      if (event.type === 'PostCreated')
-        enriched.hasFollowersToNotify = event.details?.channel !== undefined || index.relations.notifyingAuthors.has(user);
+      if (event.type === 'PostCreated') enriched.hasFollowersToNotify = index.relations.mayHaveFollowersToNotify(event, user);
       if (event.type === 'PostDeleted') enriched.deleted = index.entries.find(event.postId);
       if (posted === undefined) index.apply(event, user, position);
       if (posted === undefined || post === undefined) continue;

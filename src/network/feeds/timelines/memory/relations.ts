@@ -1,6 +1,7 @@
 import type { DomainEvent } from '../../../../events/event-types.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import { LargeSet, SetsByKey } from '../../../../platform/collections/large-collections.ts';
+import type { PostCreated } from '../../../content/posts/events.ts';
 import { toTagKey } from '../../../graph/followed-tags/events.ts';
 import { NumberSets } from './number-sets.ts';
 import { bytesPerId, UserNumbers } from './user-numbers.ts';
@@ -54,6 +55,11 @@ export class Relations {
 
   follows(user: UserId, other: UserId): boolean {
     return !this.#deleted.has(other) && this.followees(user).includes(this.numberOf(other));
+  }
+
+  /** False if no follower has asked to be notified about the post. The index does not know which channels notify by default. */
+  mayHaveFollowersToNotify(post: PostCreated, author: UserId): boolean {
+    return post.details?.channel !== undefined || this.notifyingAuthors.has(author);
   }
 
   relationsOf(user: UserId) {
