@@ -121,7 +121,11 @@ export class IndexedHydrationCache implements HydrationCache {
     const { entries, relations } = this.#index;
     // The index would keep a number for a user who does not exist.
     return when(this.user(author), (user) => {
-      const entry = user && entries.findAt(relations.numberOf(author), positionToNumber(position));
+      if (user === null) return undefined;
+      const place = positionToNumber(position);
+      let entry = entries.findAt(relations.numberOf(author), place);
+      // A post in a channel is an entry of that channel.
+      if (entry === undefined) for (const channel of relations.joinedChannels(author)) entry ??= entries.findAt(channel, place);
       return entry?.repost === null ? entry.postId : undefined;
     });
   }

@@ -53,6 +53,11 @@ export class Relations {
     return this.#followees.of(this.numberOf(user));
   }
 
+  /** Returns user numbers, not ids. */
+  joinedChannels(user: UserId): Int32Array {
+    return this.followees(user).filter((number) => this.#numbers.isChannel(number));
+  }
+
   follows(user: UserId, other: UserId): boolean {
     return !this.#deleted.has(other) && this.followees(user).includes(this.numberOf(other));
   }

@@ -47,6 +47,11 @@ export class UserNumbers {
     return `${first}-${second.slice(0, 4)}-${second.slice(4)}-${third.slice(0, 4)}-${third.slice(4)}${fourth}` as UserId;
   }
 
+  /** `isChannelId` without building the id. */
+  isChannel(number: number): boolean {
+    return ((this.#ids[wordsPerId * number + 1]! >>> 12) & 15) === 8;
+  }
+
   #hex(at: number): string {
     return this.#ids[at]!.toString(16).padStart(8, '0');
   }
