@@ -18,7 +18,7 @@ export async function omitMutedWords<List extends { readonly postIds: readonly P
   rules: Rules,
   lists: readonly List[],
 ): Promise<readonly List[]> {
-  if (isEmpty(rules)) return lists;
+  if (isEmpty(rules) || lists.every(({ postIds }) => postIds.length === 0)) return lists;
   const lookups = lists.flatMap(({ postIds }) => postIds.map((id) => ({ id, viewer })));
   const posts = await findPosts(database, logId, lookups);
   const shown = new Set(posts.flatMap((post) => (post && !hidesIn('home', mutedWords.match(post, viewer, rules)) ? post.id : [])));
