@@ -1,21 +1,35 @@
 import DataLoader from 'dataloader';
-import { limits } from '../../../config/limits.ts';
+import { all, when, type MaybePromise } from '../../../platform/maybe-promise.ts';
 import type { Context } from '../../model/context.ts';
+import type { ThreadSummary } from '../../model/rows/summaries.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import { sharedStatement } from '../../model/sql/shared-statement.ts';
 import type { PostId } from '../../model/values/post-id.ts';
 import { isInAudience, isShutOutOfChannel } from '../../visibility/sql.ts';
-import { hasMutedThread, threadOf } from '../threads/rules.ts';
+import { lockOf } from '../thread-locks/queries.ts';
+import { hasMutedThread, threadOf, threadReplyCount } from '../threads/rules.ts';
 import { followsThreadSince } from './queries.ts';
 
-/** Every page of a thread needs this, so it is one statement, which concurrent requests share. */
-export interface ThreadState {
-  readonly threadId: PostId;
-  readonly replyCount: number;
-  /** False while the viewer has muted the thread. */
-  readonly follows: boolean;
-  /** False spares most threads the much larger query for unread posts. */
-  readonly mayHaveUnread: boolean;
+/** Every page of a thread needs these facts. What the hydration cache lacks is one statement, which concurrent requests share. */
+interface ThreadState extends ThreadSummary {
+  readonly isFollowed: boolean;
+  readonly isMuted: boolean;
+}
+
+/** Returns the summary of the post's thread. */
+export function getThreadSummary(context: Context, postId: PostId): MaybePromise<ThreadSummary> {
+  return when(context.loaders.cache?.threads.summary(context.viewerId, postId), (cached) => cached ?? loadThreadState(context, postId));
+}
+
+/** Returns whether the viewer follows the post's thread, and whether they have muted it. */
+export function getThreadChoices(context: Context, postId: PostId): MaybePromise<Pick<ThreadState, 'isFollowed' | 'isMuted'>> {
+  const { loaders, viewerId } = context;
+  if (viewerId === null) return { isFollowed: false, isMuted: false };
+  return when(all([loaders.cachedViewer, loaders.cache?.threads.summary(viewerId, postId)]), ([cached, thread]) => {
+    const isFollowed = thread && cached?.has('followedThreads', thread.threadId);
+    const isMuted = thread && cached?.has('mutedThreads', thread.threadId);
+    return isFollowed === undefined || isMuted === undefined ? loadThreadState(context, postId) : { isFollowed, isMuted };
+  });
 }
 
 const viewer = 'asked.viewer';
@@ -23,24 +37,21 @@ const viewer = 'asked.viewer';
 /** A viewer who cannot read the thread, although they can see this post, learns only what `Post.replyCount` tells them. */
 const mayRead = `not ${isShutOutOfChannel(viewer, 'wanted.id')} and (first.id is null or ${isInAudience(viewer, 'first')})`;
 
-/** Without a first post, there is no counter, and only the newest replies are counted. */
-const counted = `(select count(*) from (select from ${live}.replies where thread_id = thread.id limit ${limits.threadRepliesExaminedMax}) some_replies)`;
-
+/** `ThreadCache.summary` mirrors this statement. */
 const readStates = sharedStatement<ThreadState, 'ids'>(
   'thread-states',
   ['ids'],
-  `select thread.id as "threadId", coalesce(case when ${mayRead} then coalesce(first.thread_reply_count, ${counted})
+  `select thread.id as "threadId", coalesce(case when ${mayRead} then ${threadReplyCount('thread.id')}
       else (select reply_count from ${live}.posts where id = wanted.id) end, 0)::int as "replyCount",
-      chosen.is_followed and not ${hasMutedThread(viewer, 'thread.id')} as follows,
-      first.channel_id is not null or first.id is null or chosen.is_followed as "mayHaveUnread"
+      ${lockOf('thread.id')} is not null as "isLocked", first.channel_id is not null or first.id is null as "mayBeInChannel",
+      ${followsThreadSince(viewer, 'thread.id')} is not null as "isFollowed", ${hasMutedThread(viewer, 'thread.id')} as "isMuted"
     from unnest(asked.ids::uuid[]) with ordinality as wanted (id, number)
     cross join lateral (select ${threadOf('wanted.id')} as id offset 0) thread
-    cross join lateral (select ${followsThreadSince(viewer, 'thread.id')} is not null as is_followed offset 0) chosen
     left join lateral (select * from ${live}.posts where id = thread.id offset 0) first on true order by wanted.number`,
 );
 
-/** Returns the state of the post's thread. Without a cache, each of several mutations in one request sees its own change. */
-export function loadThreadState({ loaders, services, viewerId }: Context, postId: PostId): Promise<ThreadState> {
+/** Without a cache, each of several mutations in one request sees its own change. */
+function loadThreadState({ loaders, services, viewerId }: Context, postId: PostId): Promise<ThreadState> {
   const read = (posts: readonly PostId[]) => oncePerKey(posts, (ids) => readStates(services.database, { viewer: viewerId, ids }));
   return loaders.once('thread states', () => new DataLoader(read, { cache: false })).load(postId);
 }

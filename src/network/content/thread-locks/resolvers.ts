@@ -1,8 +1,9 @@
+import { when } from '../../../platform/maybe-promise.ts';
 import { toPayload } from '../../model/graphql/payload.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import { getThread } from '../threads/service/read.ts';
 import { canChangeLock, lockThread } from './service.ts';
-import { loadThreadState } from '../threads/state.ts';
+import { getThreadSummary } from '../thread-follows/thread-state.ts';
 
 export const resolvers = {
   Mutation: {
@@ -15,6 +16,6 @@ export const resolvers = {
   },
 
   ThreadActivity: {
-    isLocked: async ({ postId }, _, context) => (await loadThreadState(postId, context)).lockedBy !== null,
+    isLocked: ({ postId }, _, context) => when(getThreadSummary(context, postId), ({ isLocked }) => isLocked),
   },
 } satisfies Resolvers;

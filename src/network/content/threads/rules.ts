@@ -1,3 +1,4 @@
+import { limits } from '../../../config/limits.ts';
 import { doesFollow, type UserSql } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import { canReadChannel, isInAudience } from '../../visibility/sql.ts';
@@ -8,6 +9,11 @@ import { replyAwaitsApproval } from '../interaction-policies/rules.ts';
 /** The id of the first post of a post's thread. */
 export const threadOf = (post: string, schema: string = live): string =>
   `coalesce((select link.thread_id from ${schema}.thread_links link where link.post_id = ${post}), ${post})`;
+
+/** The number of replies at every depth. Without a first post, there is no counter, and the count stops at a limit. */
+export const threadReplyCount = (thread: string): string => `coalesce(
+  (select thread_reply_count from ${live}.posts opening where opening.id = ${thread}),
+  (select count(*) from (select from ${live}.replies where replies.thread_id = ${thread} limit ${limits.threadRepliesExaminedMax}) some_replies))::int`;
 
 /** The user who started a post's thread. Null if the first post was deleted. */
 export const starterOf = (post: string): string =>

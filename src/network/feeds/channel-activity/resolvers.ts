@@ -1,6 +1,7 @@
 import { viewerOf } from '../../../gateway/context.ts';
+import { when } from '../../../platform/maybe-promise.ts';
 import { getChannel } from '../../content/channels/service/read.ts';
-import { loadThreadState } from '../../content/thread-follows/thread-state.ts';
+import { getThreadSummary } from '../../content/thread-follows/thread-state.ts';
 import { toPayload } from '../../model/graphql/payload.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import { markAllChannelsRead, markChannelRead, markPostsRead } from './mark-read.ts';
@@ -36,15 +37,13 @@ export const resolvers = {
   },
 
   ThreadActivity: {
-    threadId: async (thread, _, context) => (await loadThreadState(context, thread.postId)).threadId,
-    firstPost: async (thread, _, context) => context.loaders.shownPost((await loadThreadState(context, thread.postId)).threadId),
-    replyCount: async (thread, _, context) => (await loadThreadState(context, thread.postId)).replyCount,
-    isUnread: async (thread, _, context) => (await getUnreadInThread(context, thread)).isFirstPostUnread,
-    unreadReplyIds: async (thread, _, context) => (await getUnreadInThread(context, thread)).replyIds,
-    async firstUnreadReply(thread, _, context) {
-      const [first] = (await getUnreadInThread(context, thread)).replyIds;
-      return first ? context.loaders.shownPost(first) : null;
-    },
+    threadId: ({ postId }, _, context) => when(getThreadSummary(context, postId), ({ threadId }) => threadId),
+    firstPost: ({ postId }, _, context) => when(getThreadSummary(context, postId), ({ threadId }) => context.loaders.shownPost(threadId)),
+    replyCount: ({ postId }, _, context) => when(getThreadSummary(context, postId), ({ replyCount }) => replyCount),
+    isUnread: (thread, _, context) => when(getUnreadInThread(context, thread), ({ isFirstPostUnread }) => isFirstPostUnread),
+    unreadReplyIds: (thread, _, context) => when(getUnreadInThread(context, thread), ({ replyIds }) => replyIds),
+    firstUnreadReply: (thread, _, context) =>
+      when(getUnreadInThread(context, thread), ({ replyIds: [first] }) => (first ? context.loaders.shownPost(first) : null)),
   },
 
   ChannelActivity: {

@@ -1,5 +1,7 @@
 import DataLoader from 'dataloader';
-import { loadThreadState, oncePerKey } from '../../content/thread-follows/thread-state.ts';
+import type { UserId } from '../../../events/ids.ts';
+import { all, when, type MaybePromise } from '../../../platform/maybe-promise.ts';
+import { getThreadChoices, getThreadSummary, oncePerKey } from '../../content/thread-follows/thread-state.ts';
 import type { Context } from '../../model/context.ts';
 import type { PostId } from '../../model/values/post-id.ts';
 import { omitMutedWords } from './muted-words.ts';
@@ -16,11 +18,19 @@ export interface UnreadInThread {
   readonly replyIds: readonly PostId[];
 }
 
+const nothingUnread: UnreadInThread = { isFirstPostUnread: false, replyIds: [] };
+
+/** Posts can be unread only in a channel or in a followed thread, so most threads need no query. */
+export function getUnreadInThread(context: Context, { postId }: ThreadActivity): MaybePromise<UnreadInThread> {
+  const { viewerId } = context;
+  if (viewerId === null) return nothingUnread;
+  return when(all([getThreadSummary(context, postId), getThreadChoices(context, postId)]), ([thread, { isFollowed }]) =>
+    thread.mayBeInChannel || isFollowed ? loadUnread(context, viewerId, thread.threadId) : nothingUnread,
+  );
+}
+
 /** Without a cache, each of several mutations in one request sees its own change. */
-export async function getUnreadInThread(context: Context, activity: ThreadActivity): Promise<UnreadInThread> {
-  const { loaders, services, viewerId } = context;
-  const { threadId, mayHaveUnread } = await loadThreadState(context, activity.postId);
-  if (viewerId === null || !mayHaveUnread) return { isFirstPostUnread: false, replyIds: [] };
+async function loadUnread({ loaders, services }: Context, viewerId: UserId, threadId: PostId): Promise<UnreadInThread> {
   const read = (threads: readonly PostId[]) =>
     oncePerKey(threads, async (distinct) => {
       const found = await findUnreadInThreads(services.database, viewerId, distinct);

@@ -7,7 +7,7 @@ import type { ThreadLine } from '../rows/thread-line.ts';
 import type { UserRow } from '../rows/user-row.ts';
 import type { ViewerReactions, Relation } from '../rows/viewer-state.ts';
 import type { ResolvedPost } from '../rows/resolved-post.ts';
-import type { AccountSummary, PostSummary } from '../rows/summaries.ts';
+import type { AccountSummary, PostSummary, ThreadSummary } from '../rows/summaries.ts';
 import type { ChannelRow } from '../values/channel.ts';
 import type { RepostTime } from '../values/repost-time.ts';
 
@@ -23,7 +23,7 @@ export interface HydrationCache {
   channel(id: UserId): MaybePromise<ChannelRow | null>;
   /** Null if the post does not exist or the viewer may not see it. */
   post(viewer: UserId | null, id: PostId): MaybePromise<PostRow | null>;
-  /** The post that a user wrote at a position. Does not check visibility. Undefined if the caller has to query the database. */
+  /** The post at a position, which `author` helps to find. Checks neither its author nor visibility. Undefined if the caller has to query the database. */
   postIdAt(author: UserId, position: Position): MaybePromise<PostId | undefined>;
   /** The post with its current counts and author. Null if it was deleted. */
   withCounts(row: PostRow): MaybePromise<PostRow | null>;
@@ -72,6 +72,8 @@ export interface CachedThreads {
   /** Depth first, with older replies before newer ones. */
   descendantIds(viewer: UserId | null, id: PostId, count: number): MaybePromise<PostId[] | undefined>;
   line(viewer: UserId | null, id: PostId): MaybePromise<ThreadLine | undefined>;
+  /** `id` is any post of the thread. */
+  summary(viewer: UserId | null, id: PostId): MaybePromise<ThreadSummary | undefined>;
 }
 
 /** The row's counts and its author's profile may be stale. */

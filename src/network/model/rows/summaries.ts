@@ -1,3 +1,4 @@
+import type { PostId } from '../values/post-id.ts';
 import type { ViewerReactions } from './viewer-state.ts';
 
 /** The account fields that Mastodon apps need in addition to `UserRow`. */
@@ -16,4 +17,14 @@ export interface PostSummary extends ViewerReactions {
   /** The viewer has left the post's thread. */
   readonly muted: boolean;
   readonly quotes: number;
+}
+
+/** The thread of a post. */
+export interface ThreadSummary {
+  readonly threadId: PostId;
+  /** For a viewer who cannot read the thread, only the post's direct replies. */
+  readonly replyCount: number;
+  readonly isLocked: boolean;
+  /** Also true if the first post was deleted. */
+  readonly mayBeInChannel: boolean;
 }

@@ -258,7 +258,7 @@ test('a like needs no query, and is counted once even if the count was cached af
   expect(await late.withCounts(row)).toMatchObject({ likeCount: 1 });
 });
 
-test('a thread that was opened before needs queries only for its size and its follow, unless the page exceeds the cached replies', async () => {
+test('a thread that was opened before needs no query, unless the page exceeds the cached replies', async () => {
   const root = await post(ada);
   for (let count = 0; count <= cachedRepliesMax; count += 1) await post(iris, { inReplyTo: root });
   const url = await urlOf(root);
@@ -266,7 +266,7 @@ test('a thread that was opened before needs queries only for its size and its fo
   fast.statements.length = 0;
   await compareQuery('many replies', ada, threadQuery, { url, first: cachedRepliesMax });
   const names = fast.statements.filter((name) => /^(known-|post|thread-|descendants|unread-)/.test(name));
-  expect(names.toSorted()).toEqual(['thread-states']);
+  expect(names).toEqual([]);
 });
 
 test('a follow of a private account is a request, whenever the gateway learned that the account is private', async () => {

@@ -1,5 +1,6 @@
 import { plainArray, type Queryable } from '../../../../projections/postgres/database.ts';
-import { mayBeHiddenReply } from '../../../content/threads/rules.ts';
+import { lockOf } from '../../../content/thread-locks/queries.ts';
+import { mayBeHiddenReply, threadReplyCount } from '../../../content/threads/rules.ts';
 import { live } from '../../../model/sql/live-schema.ts';
 import type { PostId } from '../../../model/values/post-id.ts';
 
@@ -11,6 +12,9 @@ export interface ThreadLink {
   readonly mayBeHidden: boolean;
   /** The oldest direct replies. A list of `cachedRepliesMax` may be incomplete. */
   readonly replies: readonly PostId[];
+  /** Like `isLocked`, it describes the thread that has this post's id, so read it from the link of `threadId`. */
+  readonly replyCount: number;
+  readonly isLocked: boolean;
 }
 
 /** Enough for the first page of a thread on the website. */
@@ -21,6 +25,7 @@ export async function readThreadLinks(db: Queryable, ids: readonly PostId[]): Pr
     name: 'known-links',
     text: `select wanted.id, case when not detached then parent_id end as "parentId", coalesce(thread_id, wanted.id) as "threadId",
         closed is true as "isRestricted", ${mayBeHiddenReply('wanted.id')} as "mayBeHidden",
+        ${threadReplyCount('wanted.id')} as "replyCount", ${lockOf('wanted.id')} is not null as "isLocked",
         to_json(array(select post_id from ${live}.thread_links reply
           where reply.parent_id = wanted.id and not reply.detached order by reply.place limit ${cachedRepliesMax})) as replies
       from unnest($1::uuid[]) as wanted (id)

@@ -4,6 +4,7 @@ import { all, when, type MaybePromise } from '../../../../platform/maybe-promise
 import type { Queryable } from '../../../../projections/postgres/database.ts';
 import type { CachedThreads } from '../../../model/ports/hydration.ts';
 import type { ResolvedPost } from '../../../model/rows/resolved-post.ts';
+import type { ThreadSummary } from '../../../model/rows/summaries.ts';
 import type { ThreadLine } from '../../../model/rows/thread-line.ts';
 import type { PostId } from '../../../model/values/post-id.ts';
 import { blocksDomainOf, isHidden } from '../../../visibility/accounts-policy.ts';
@@ -15,6 +16,9 @@ import { cachedRepliesMax, readThreadLinks, type ThreadLink } from './thread-lin
 
 type FindPost = (viewer: UserId | null, id: PostId) => MaybePromise<ResolvedPost | null>;
 
+/** If more threads than this have changed while nobody has read any, all links are dropped. */
+export const unplacedMax = 1_000;
+
 /**
  * The part of the hydration cache that serves thread views. A walk stops at the first link that is not cached, because PostgreSQL walks a
  * thread in one statement. Reading the resulting lines then caches their links for the next viewer.
@@ -23,6 +27,8 @@ export class ThreadCache implements CachedThreads {
   readonly #links: RowCache<PostId, ThreadLink>;
   readonly #index: TimelineIndex;
   readonly #findPost: FindPost;
+  /** Events do not name a post's thread. These posts have changed the size of a thread that the cache has yet to look up. */
+  readonly #unplaced = new Set<PostId>();
 
   constructor(database: Queryable, index: TimelineIndex, deletions: AccountDeletions, findPost: FindPost) {
     this.#links = new RowCache((ids) => readThreadLinks(database, ids), deletions);
@@ -31,11 +37,33 @@ export class ThreadCache implements CachedThreads {
   }
 
   apply(event: DomainEvent): void {
-    if (event.type === 'PostCreated' && event.inReplyTo) this.#links.invalidate(event.postId, event.inReplyTo.postId);
-    else if (event.type === 'DeletedReplyLinked') this.#links.invalidate(event.postId, event.parentId);
-    else if (event.type === 'AnswerHidden') this.#links.invalidate(event.postId);
-    // This event does not name the parent.
-    else if (event.type === 'ReplyDetached') this.#links.invalidateAll();
+    // oxlint-disable-next-line typescript/switch-exhaustiveness-check -- other events change no link, or discard the whole hydration cache
+    switch (event.type) {
+      case 'PostCreated':
+        this.#links.invalidate(event.postId);
+        if (!event.inReplyTo) return;
+        this.#invalidateThread(event.postId, this.#links.peek(event.inReplyTo.postId));
+        return this.#links.invalidate(event.inReplyTo.postId);
+      case 'PostDeleted':
+        this.#invalidateThread(event.postId, this.#links.peek(event.postId));
+        return this.#links.invalidate(event.postId);
+      case 'DeletedReplyLinked':
+        return this.#links.invalidate(event.postId, event.parentId);
+      case 'AnswerHidden':
+        return this.#links.invalidate(event.postId);
+      case 'ThreadLocked':
+      case 'ThreadUnlocked':
+        return this.#links.invalidate(event.threadId);
+      case 'ReplyDetached':
+        // This event does not name the parent.
+        return this.#links.invalidateAll();
+    }
+  }
+
+  /** Mirrors `readStates`, for a viewer who can read the thread. A page of a channel asks this for every post, so a hit waits for nothing. */
+  summary(viewerId: UserId | null, id: PostId): MaybePromise<ThreadSummary | undefined> {
+    if (this.#unplaced.size === 0) return this.#summarize(viewerId, id);
+    return when(this.#invalidateUnplaced(), () => this.#summarize(viewerId, id));
   }
 
   /** Mirrors `readAncestorIds`. A cycle exceeds any `count`. */
@@ -95,6 +123,42 @@ export class ThreadCache implements CachedThreads {
         return toLine(hidesAuthor && !managesChannelOf(viewer, post), mayHide);
       });
     });
+  }
+
+  #summarize(viewerId: UserId | null, id: PostId): MaybePromise<ThreadSummary | undefined> {
+    return when(all([this.#links.get(id), this.#findPost(viewerId, id)]), ([link, post]) => {
+      const { threadId } = link!;
+      if (threadId === id) return this.#toSummary(viewerId, post, threadId, link!, post);
+      const start = all([this.#links.get(threadId), this.#findPost(viewerId, threadId)]);
+      return when(start, ([firstLink, first]) => this.#toSummary(viewerId, post, threadId, firstLink!, first));
+    });
+  }
+
+  #toSummary(
+    viewerId: UserId | null,
+    post: ResolvedPost | null,
+    threadId: PostId,
+    { replyCount, isLocked }: ThreadLink,
+    first: ResolvedPost | null,
+  ): ThreadSummary | undefined {
+    const viewer = this.#index.relations.viewer(viewerId);
+    const channel = post?.row.channel;
+    if (channel && !canReadChannel(viewer, channel)) return undefined;
+    if (first && !(this.#canJudge(first) && isInAudience(viewer, first))) return undefined;
+    return { threadId, replyCount, isLocked, mayBeInChannel: first === null || first.row.channel !== undefined };
+  }
+
+  /** `link` is that of any post in the thread, if it is cached. */
+  #invalidateThread(postId: PostId, link: ThreadLink | null | undefined): void {
+    if (link) return this.#links.invalidate(link.threadId);
+    if (this.#unplaced.add(postId).size <= unplacedMax) return;
+    this.#unplaced.clear();
+    this.#links.invalidateAll();
+  }
+
+  #invalidateUnplaced(): MaybePromise<unknown> {
+    const place = (id: PostId) => when(this.#links.get(id), (link) => this.#unplaced.delete(id) && this.#links.invalidate(link!.threadId));
+    return all(Array.from(this.#unplaced, place));
   }
 
   #isVisible(viewerId: UserId | null, post: ResolvedPost | null): boolean {
