@@ -1,4 +1,3 @@
-import type { UserId } from '../../../events/ids.ts';
 import { comparePositions, type Position } from '../../../events/position.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import { all } from '../../../platform/maybe-promise.ts';
@@ -7,32 +6,23 @@ import type { Context } from '../../model/context.ts';
 import type { NotificationCache } from './cache.ts';
 import type { NotificationFilter } from './filter.ts';
 import type { NotificationRow } from './notification.ts';
-import { readNotificationCount, readNotifications, type CountSelection, type NotificationPage } from './queries.ts';
+import { readBarePage, readNotificationCount, withActors, type CountSelection } from './queries.ts';
 
-/** Actors and posts come from the hydration cache, so that a change of either invalidates no page. */
-type CachedRow = Omit<NotificationRow, 'actor'> & { readonly actor: UserId };
-
-/** A page of the viewer's notifications. One that starts with the newest needs no statement while it is unchanged. */
+/**
+ * A page of the viewer's notifications. One that starts with the newest needs no statement while it is unchanged. Actors and posts come from
+ * the hydration cache, so a change of either invalidates no page.
+ */
 export async function readPage(context: Context, range: PageRange, filter: NotificationFilter): Promise<Page<NotificationRow>> {
   const { services, loaders } = context;
   const viewerId = viewerOf(context);
-  const read = () => readNotifications(services.database, services.logId, viewerId, range, filter);
-  const isFirst = range.take === 'first' && range.after === undefined;
-  const current = isFirst ? await findCache(context) : undefined;
-  if (current) {
-    const page = await current.cache.get(viewerId, JSON.stringify([range, filter]), () => read().then(withoutActors));
-    const isAhead = page.position !== null && comparePositions(page.position, current.position) > 0;
-    // The posts of a page that has just been read may be visible only under the newest relationships.
-    if (isAhead) await services.hydration.attachCache(loaders);
-    const actors = await all(page.rows.map(({ actor }) => loaders.shownUser(actor)));
-    if (actors.every((actor) => actor !== null)) {
-      const rows = page.rows.map((row, index) => ({ ...row, actor: actors[index]! }));
-      return { ...page, rows, position: isAhead ? page.position : current.position };
-    }
-  }
-  const page = await read();
-  if (page.rows.length > 0) await services.hydration.attachCache(loaders);
-  return page;
+  const read = () => readBarePage(services.database, services.logId, viewerId, range, filter);
+  const current = range.take === 'first' && range.after === undefined ? await findCache(context) : undefined;
+  const page = await (current ? current.cache.get(viewerId, JSON.stringify([range, filter]), read) : read());
+  const isCovered = current !== undefined && page.position !== null && comparePositions(page.position, current.position) <= 0;
+  // The posts of a page that has just been read may be visible only under the newest relationships.
+  if (!isCovered && page.rows.length > 0) await services.hydration.attachCache(loaders);
+  const actors = await all(page.rows.map(({ actor }) => loaders.shownUser(actor)));
+  return withActors(isCovered ? { ...page, position: current.position } : page, actors);
 }
 
 /** Counts the viewer's unread notifications, up to `max`. */
@@ -50,8 +40,4 @@ async function findCache({ services, loaders }: Context): Promise<{ cache: Notif
   const current = await services.timelinePages.cachedNotifications(loaders);
   if (current === undefined || !services.readWatchers.changes.isListening()) return undefined;
   return loaders.minPosition && comparePositions(current.position, loaders.minPosition) < 0 ? undefined : current;
-}
-
-function withoutActors(page: NotificationPage): Omit<NotificationPage, 'rows'> & { readonly rows: readonly CachedRow[] } {
-  return { ...page, rows: page.rows.map((row) => ({ ...row, actor: row.actor.id })) };
 }

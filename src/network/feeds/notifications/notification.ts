@@ -91,6 +91,9 @@ export interface NotificationRow extends Notification {
   readonly read: { readonly upTo: Position; readonly isMarked: boolean };
 }
 
+/** A row as the statement of a page returns it. Its actor usually comes from the hydration cache. */
+export type BareRow = Omit<NotificationRow, 'actor'> & { readonly actor: UserId };
+
 export interface ThreadNotice {
   readonly id: PostId;
   /** The position of the reply that it shows. In a list, that can be earlier than the notification's own. */
@@ -100,7 +103,7 @@ export interface ThreadNotice {
 /** The position that identifies a notification, and that read markers refer to. */
 export const causeOf = ({ position, thread }: Pick<Notification, 'position' | 'thread'>): Position => thread?.position ?? position;
 
-export const isUnread = (row: NotificationRow, upTo = row.read.upTo): boolean =>
+export const isUnread = (row: Omit<NotificationRow, 'actor'>, upTo = row.read.upTo): boolean =>
   !row.read.isMarked && comparePositions(causeOf(row), upTo) > 0;
 
 export interface NotifyingRecord {

@@ -4,11 +4,13 @@ import { positionParameter, positionOrNull, shifted, type Position } from '../..
 import { boundsOf, type Order, type Page, type PageRange } from '../../../projections/pages.ts';
 import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
 import { hasExpiringFilter } from '../../graph/filters/queries.ts';
+import { findUsersById } from '../../identity/accounts/queries.ts';
+import { userColumns, userRow, type UserColumns, type UserRow } from '../../model/rows/user-row.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import { sharedStatement } from '../../model/sql/shared-statement.ts';
 import { filterValues, noFilter, withoutCleared, type NotificationFilter } from './filter.ts';
 import { pageParameters, selectOne, selectPage, wantedPage, type PageParameter } from './list-sql.ts';
-import { isUnread, type Inclusions, type KindSelection, type NotificationRow } from './notification.ts';
+import { isUnread, type BareRow, type Inclusions, type KindSelection, type NotificationRow } from './notification.ts';
 import { newPostSource } from './new-posts.ts';
 import { threadSource } from './of-threads.ts';
 import type { ReadState } from './read-markers.ts';
@@ -35,7 +37,7 @@ export interface Validity {
   readonly expires: boolean;
 }
 
-export type NotificationPage = Page<NotificationRow> & Validity;
+export type BarePage = Page<BareRow> & Validity;
 export type CountSelection = Pick<NotificationFilter, 'list' | keyof KindSelection>;
 
 /** A page or key without notifications has one row, with only the checkpoint. */
@@ -84,14 +86,31 @@ function pageValues(recipient: UserId, range: PageRange, size: number, filter: N
   return { viewer: recipient, below, above, size: String(size), ...filterValues(filter) };
 }
 
+/** `readBarePage`, and a statement for the actors. */
+export async function readNotifications(...args: Parameters<typeof readBarePage>): Promise<Page<NotificationRow>> {
+  const page = await readBarePage(...args);
+  return withActors(
+    page,
+    await findUsersById(
+      args[0],
+      page.rows.map(({ actor }) => actor),
+    ),
+  );
+}
+
+/** `actors` has one entry for each row. It is null for an account that has been suspended or deleted since the page was read. */
+export function withActors(page: Page<BareRow>, actors: readonly (UserRow | null)[]): Page<NotificationRow> {
+  return { ...page, rows: page.rows.flatMap((row, index) => (actors[index] ? { ...row, actor: actors[index] } : [])) };
+}
+
 /** Needs one statement, unless you ask whether there are notifications behind the cursor, or `fillPage` has to read on. */
-export async function readNotifications(
+export async function readBarePage(
   db: Queryable,
   logId: LogId,
   recipient: UserId,
   range: PageRange,
   filter: NotificationFilter = {},
-): Promise<NotificationPage> {
+): Promise<BarePage> {
   async function read(part: PageRange): Promise<Page<CheckedRow> & Validity> {
     const found = await selectPages[part.take](db, pageValues(recipient, part, part.count + 1, filter));
     const all = found.flatMap((columns) => (columns.place === null ? [] : toCheckedRow(logId, recipient, columns)));
@@ -110,13 +129,13 @@ export async function readNotifications(
 }
 
 /** If the recipient's filters remove notifications about new posts, this reads on until the page is full. */
-async function fillPage(read: (range: PageRange) => Promise<Page<CheckedRow> & Validity>, range: PageRange): Promise<NotificationPage> {
+async function fillPage(read: (range: PageRange) => Promise<Page<CheckedRow> & Validity>, range: PageRange): Promise<BarePage> {
   const isNewestFirst = range.take === 'first';
   const [cursor, hasMore] = isNewestFirst ? (['after', 'hasNextPage'] as const) : (['before', 'hasPreviousPage'] as const);
   const inReadingOrder = <Row>(all: readonly Row[]) => (isNewestFirst ? all : all.toReversed());
 
   const first = await read(range);
-  const kept: NotificationRow[] = [];
+  const kept: BareRow[] = [];
   let last = first;
   for (;;) {
     const found = inReadingOrder(last.rows);
@@ -135,7 +154,8 @@ async function fillPage(read: (range: PageRange) => Promise<Page<CheckedRow> & V
 
 const notificationsAtSql = (groupThreads: boolean) => `select ${checkpointSql}, rows.*
   from unnest($1::uuid[], $2::bigint[]) with ordinality as wanted (recipient, place, number)
-  left join lateral (${withColumns(selectOne(groupThreads))} offset 0) rows on true order by wanted.number`;
+  left join lateral (select found.*, actor.* from (${withColumns(selectOne(groupThreads))}) found,
+    lateral (select ${userColumns} from ${live}.users where id = found.actor offset 0) actor offset 0) rows on true order by wanted.number`;
 
 const statementsAt = {
   plain: { name: 'notifications-at', text: notificationsAtSql(false) },
@@ -150,13 +170,13 @@ export async function findNotifications(db: Queryable, logId: LogId, keys: reado
     const [ofPlain, ofGrouped] = [first.notifications.values(), second.notifications.values()];
     return { position: first.position, notifications: keys.map((key) => (key.groupThreads ? ofGrouped : ofPlain).next().value ?? null) };
   }
-  const found = await db.query<Found>({
+  const found = await db.query<Found & UserColumns>({
     ...statementsAt[grouped.length > 0 ? 'grouped' : 'plain'],
     values: [plainArray(keys.map(({ recipient }) => recipient)), plainArray(keys.map(({ position }) => positionParameter(position)))],
   });
   const notifications = found.map((columns, index) => {
     const checked = columns.place === null ? undefined : toCheckedRow(logId, keys[index]!.recipient, columns);
-    return checked?.passes ? checked.row : null;
+    return checked?.passes ? { ...checked.row, actor: userRow(columns) } : null;
   });
   return { position: positionOrNull(logId, found[0]?.read_at ?? null), notifications };
 }
@@ -178,6 +198,6 @@ export async function readNotificationCount(
   const [found] = await selectCounts(db, pageValues(recipient, range, max, filter));
   const validity = toValidity(read.upTo.logId, found!);
   if (found!.checks === 0) return { ...validity, count: found!.count };
-  const { rows } = await readNotifications(db, read.upTo.logId, recipient, range, filter);
+  const { rows } = await readBarePage(db, read.upTo.logId, recipient, range, filter);
   return { ...validity, count: rows.filter((row) => isUnread(row, read.upTo)).length };
 }

@@ -1,15 +1,14 @@
 import type { LogId, UserId } from '../../../events/ids.ts';
 import { unpackPosition } from '../../../events/position.ts';
 import { isArrival } from '../../identity/registration/invitations/arrivals.ts';
-import { userColumns, userRow, type UserColumns } from '../../model/rows/user-row.ts';
-import { live } from '../../model/sql/live-schema.ts';
 import type { PostId } from '../../model/values/post-id.ts';
 import { passesFilters, type FilterCheck } from './new-posts.ts';
-import type { ChannelNotice, NotificationKind, NotificationRow, NotifyingRecord, RemovalNotice } from './notification.ts';
+import type { BareRow, ChannelNotice, NotificationKind, NotifyingRecord, RemovalNotice } from './notification.ts';
 import { isMarkedSql, readMarkerSql } from './read-markers.ts';
 
-export interface NotificationColumns extends UserColumns {
+export interface NotificationColumns {
   readonly place: string;
+  readonly actor: UserId;
   readonly kind: NotificationKind;
   readonly notified_post: PostId | null;
   readonly notified_at: string;
@@ -36,27 +35,27 @@ interface Details {
 }
 
 /**
- * Selects everything that a client can ask about the notifications of `wanted.recipient`, apart from their posts and channels. It keeps their
- * order.
+ * Selects everything that a client can ask about the notifications of `wanted.recipient`, apart from their actors, posts and channels. It
+ * keeps their order.
  */
 export const withColumns = (notifications: string): string => `
-  select page.place, page.kind, page.post_id as notified_post, page.notified_at, page.details, actor.*,
+  select page.place, page.kind, page.post_id as notified_post, page.notified_at, page.details, page.actor,
     page.kind in ('FOLLOW', 'FOLLOW_REQUEST') and ${isArrival('page.actor', 'page.place')} as is_arrival,
     ${readMarkerSql('wanted.recipient')} as read_up_to, ${isMarkedSql('wanted.recipient', 'page.place')} as is_marked
-  from (${notifications}) page cross join lateral (select ${userColumns} from ${live}.users where id = page.actor offset 0) actor`;
+  from (${notifications}) page`;
 
 export interface CheckedRow {
-  readonly row: NotificationRow;
+  readonly row: BareRow;
   /** False if a muted word or filter hides it. */
   readonly passes: boolean;
 }
 
 export function toCheckedRow(logId: LogId, recipient: UserId, found: NotificationColumns): CheckedRow {
   const { filterCheck, thread, isRead, ...details } = found.details ?? {};
-  const row: NotificationRow = {
+  const row: BareRow = {
     recipient,
     kind: found.kind,
-    actor: userRow(found),
+    actor: found.actor,
     postId: found.notified_post,
     ...details,
     ...(thread && { thread: { id: thread.id, position: unpackPosition(logId, thread.place) } }),

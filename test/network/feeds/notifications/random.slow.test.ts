@@ -5,7 +5,12 @@ import { startOfLog } from '../../../../src/gateway/connections.ts';
 import type { NotificationFilter } from '../../../../src/network/feeds/notifications/filter.ts';
 import { groupOf } from '../../../../src/network/feeds/notifications/group.ts';
 import { isUnread, selectedKinds, type NotificationRow } from '../../../../src/network/feeds/notifications/notification.ts';
-import { countNotifications, findNotifications, readNotifications } from '../../../../src/network/feeds/notifications/queries.ts';
+import {
+  countNotifications,
+  findNotifications,
+  readBarePage,
+  readNotifications,
+} from '../../../../src/network/feeds/notifications/queries.ts';
 import { findRules } from '../../../../src/network/graph/filters/queries.ts';
 import type { Queryable } from '../../../../src/projections/postgres/database.ts';
 import { seededRandom } from '../../../../src/platform/random.ts';
@@ -74,7 +79,9 @@ async function checkLists(recipient: UserId): Promise<readonly NotificationRow[]
   const hasMutedWords = (await findRules(database, recipient)).words.length > 0;
   async function read(range: PageRange, filter: NotificationFilter) {
     let statements = 0;
-    const counting: Queryable = { query: (statement) => (statements++, database.query(statement)) };
+    const counting: Queryable = {
+      query: (statement) => ((statements += Number(statement.name !== 'users-by-id')), database.query(statement)),
+    };
     const page = await readNotifications(counting, logId, recipient, range, filter);
     // A muted word in a new post can leave the first statement's page short.
     if (range.isOneWay && !hasMutedWords) expect(statements).toBe(1);
@@ -152,7 +159,7 @@ async function checkSharedStatement(recipients: readonly UserId[]): Promise<void
     const filter = { kinds: allKinds.filter((kind) => kind !== 'POST' && random.float() < 0.6), includesStrangers: random.float() < 0.5 };
     const count = oneOf([0, 2, 7, 50]);
     return [
-      (): Promise<unknown> => readNotifications(counting, logId, recipient, { take: 'first', count }, filter),
+      (): Promise<unknown> => readBarePage(counting, logId, recipient, { take: 'first', count }, filter),
       () => countNotifications(counting, recipient, { upTo: startOfLog(logId), singles: [] }, count + 1, filter),
     ];
   });
