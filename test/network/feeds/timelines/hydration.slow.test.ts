@@ -12,6 +12,7 @@ import { depths } from '../../../../src/network/feeds/timelines/hydration/viewer
 import { cachedRepliesMax } from '../../../../src/network/feeds/timelines/hydration/thread-links.ts';
 import { IndexedHydrationCache } from '../../../../src/network/feeds/timelines/hydration/cache.ts';
 import { loadTimelineIndex } from '../../../../src/network/feeds/timelines/memory/load.ts';
+import { Relations } from '../../../../src/network/feeds/timelines/memory/relations.ts';
 import type { TimelineIndex } from '../../../../src/network/feeds/timelines/memory/timeline-index.ts';
 import { createShutdownStack } from '../../../../src/node/shutdown-stack.ts';
 import { notifySwap } from '../../../../src/projections/runner/checkpoints.ts';
@@ -227,12 +228,7 @@ test('a new post by a cached author needs no query for either', async () => {
 
 test('a post is counted once, even if its author was cached after the read model had applied it', async () => {
   const { log, readSide, clock } = system.node;
-  const cache = new IndexedHydrationCache(
-    readSide!.database,
-    log,
-    { relations: { isInactive: () => false } } as unknown as TimelineIndex,
-    clock,
-  );
+  const cache = new IndexedHydrationCache(readSide!.database, log, { relations: new Relations() } as unknown as TimelineIndex, clock);
   const event = { type: 'PostCreated', postId: newPostId(clock, random), text: 'early' } as const;
   const position = await append(cleo, event);
   await readSide!.caughtUp.waitFor(['network'], position, 5_000);
@@ -283,6 +279,34 @@ test('a follow of a private account is a request, whenever the gateway learned t
   // Concurrent appends reach the gateways in one batch.
   await Promise.all([append(milo, { type: 'AccountLocked' }), append(ben, { type: 'UserFollowed', followeeId: milo })]);
   await compareQuery('a lock and a follow', ben, query);
+});
+
+test('a follower is counted once, and only if the follow takes effect', async () => {
+  const [follow, unfollow] = [
+    { type: 'UserFollowed', followeeId: iris },
+    { type: 'UserUnfollowed', followeeId: iris },
+  ] as const;
+  await append(iris, { type: 'AccountUnlocked' });
+  const obstacles: [DomainEvent, DomainEvent][] = [
+    [
+      { type: 'UserBlocked', blockedId: ben },
+      { type: 'UserUnblocked', blockedId: ben },
+    ],
+    [{ type: 'AccountLocked' }, { type: 'AccountUnlocked' }],
+  ];
+  async function followTwice(name: string): Promise<void> {
+    const commits: [DomainEvent, ...DomainEvent[]][] = [[unfollow], [follow], [follow], [unfollow], [follow, follow], [unfollow]];
+    for (const events of commits) {
+      await append(ben, ...events);
+      await compareQuery(`${events.map(({ type }) => type).join()} with ${name}`, ada, '{ user(handle: "iris") { followerCount } }');
+    }
+  }
+  await followTwice('no obstacle');
+  for (const [start, end] of obstacles) {
+    await append(iris, start);
+    await followTwice(start.type);
+    await append(iris, end);
+  }
 });
 
 test('a cache that has not seen an unfollow does not judge a followers-only reply that came after it', async () => {

@@ -95,6 +95,8 @@ export class PageRows {
         this.users.invalidate(user);
         return true;
       case 'UserFollowed':
+        this.#applyFollow(user, event.followeeId, positionToNumber(position));
+        return true;
       case 'UserUnfollowed':
         this.users.invalidate(user, event.followeeId);
         return true;
@@ -108,6 +110,17 @@ export class PageRows {
       default:
         return false;
     }
+  }
+
+  /** The accounts that gain the most followers are also on the most pages. */
+  #applyFollow(user: UserId, id: UserId, place: number): void {
+    const [followee, { relations, position }] = [this.users.peek(id), this.#index];
+    this.users.invalidate(user);
+    // The index has yet to apply this batch, so it can judge only a row that the batch has not changed.
+    const isCurrent = followee && position && followee.upTo < place && followee.upTo <= positionToNumber(position);
+    if (!isCurrent || followee.locked || !relations.canStartToFollow(user, id)) return this.users.invalidate(id);
+    const row = Object.freeze({ ...followee.row, followerCount: followee.row.followerCount + 1 });
+    this.users.replace(id, { ...followee, row, upTo: place });
   }
 
   /** Invalidates the counts of the posts that this post replies to or quotes, for events that do not name them. */

@@ -62,6 +62,12 @@ export class Relations {
     return !this.#deleted.has(other) && this.followees(user).includes(this.numberOf(other));
   }
 
+  /** Whether a follow that needs no approval would take effect. */
+  canStartToFollow(user: UserId, other: UserId): boolean {
+    const isForbidden = this.#deleted.has(other) || this.blocked.get(user).has(other) || this.blockedBy.get(user).has(other);
+    return !isForbidden && !this.follows(user, other);
+  }
+
   /** False if no follower has asked to be notified about the post. The index does not know which channels notify by default. */
   mayHaveFollowersToNotify(post: PostCreated, author: UserId): boolean {
     return post.details?.channel !== undefined || this.notifyingAuthors.has(author);
@@ -163,9 +169,7 @@ export class Relations {
   }
 
   #follow(user: UserId, other: UserId): void {
-    const isForbidden = this.#deleted.has(other) || this.blocked.get(user).has(other) || this.blockedBy.get(user).has(other);
-    if (isForbidden || this.follows(user, other)) return;
-    this.#followees.append(this.numberOf(user), this.numberOf(other));
+    if (this.canStartToFollow(user, other)) this.#followees.append(this.numberOf(user), this.numberOf(other));
   }
 
   #chooseOption(user: UserId, { followeeId, option, on }: FollowOptionChosen): void {
