@@ -85,7 +85,7 @@ test('the check of a post reads only that post, although scanning a small table 
   expect(details.find(({ text }) => text.includes('wanted.number'))!.scans).toMatchObject({ posts_pkey: 1 });
 });
 
-test('a follow checks the account and the relationship, and its response reads the account’s new counts', async () => {
+test('a follow of a cached account needs no statement for its checks or its response', async () => {
   await register('newcomer');
   const statements = await statementsOf(async (reader, round) => {
     const { result } = await send(followMutation, { input: { handle: 'newcomer' } }, reader);
@@ -98,7 +98,7 @@ test('a follow checks the account and the relationship, and its response reads t
     'network demote follows',
     'network inbox after relations',
   );
-  expect(statements).toEqual(['users-by-id', 'relations', ...network, 'known-people', ...otherProjections].toSorted());
+  expect(statements).toEqual([...network, ...otherProjections].toSorted());
 });
 
 test('an unchanged first page of notifications needs no statement, and any other page one, including what has been read', async () => {

@@ -13,7 +13,7 @@ import type { ReadModel } from './ports/read-model.ts';
 /**
  * Batches and caches the reads of one request. Most requests use at most one loader, so each is created on first use.
  *
- * The `shown…` methods try the hydration cache first, and are only for display. The checks before a command use the loaders directly.
+ * The `shown…` methods try the hydration cache first, and are meant for display. Only the loaders may refuse a command.
  */
 export class Loaders {
   readonly #readModel: ReadModel;

@@ -2,6 +2,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { UserId } from '../../../src/events/ids.ts';
 import { depths } from '../../../src/network/feeds/timelines/hydration/viewer-row.ts';
 import { threadQuery } from '../../../web/site/content/threads/operations.generated.ts';
+import { notificationsQuery } from '../../../web/site/feeds/notifications/operations.generated.ts';
 import { homeQuery } from '../../../web/site/feeds/timelines/operations.generated.ts';
 import { appendedSite, type AppendedSite, type Member, type PostRef } from '../../support/appended-site.ts';
 import { gql } from '../../support/graphql-client.ts';
@@ -9,8 +10,8 @@ import { recordStatements, statementsOfEveryRound } from '../../support/statemen
 import { eventually } from '../../support/wait-for.ts';
 import { startWholeSystem, type WholeSystem } from '../../support/whole-system.ts';
 
-// Names every statement that the website's home page and thread page need once the gateway has shown them before. If a new field makes a
-// test fail, serve it from the hydration cache. The tests add to one site, so their order matters.
+// Names every statement that the website's home page, thread page and notifications need once the gateway has shown them before. If a new
+// field makes a test fail, serve it from the hydration cache. The tests add to one site, so their order matters.
 
 let system: WholeSystem;
 let site: AppendedSite;
@@ -21,6 +22,7 @@ let root: PostRef, reply: PostRef;
 const send = (document: string, variables: object = {}) => gql(system.urls[0], document, variables, ada.token);
 const openHome = async () => (await send(homeQuery, { first: 20 })).page;
 const nodesOfHome = async (): Promise<any[]> => (await openHome()).grouped.map(({ node }: any) => node);
+const openNotifications = () => send(notificationsQuery, { first: 20, exceptGroups: [] });
 const statementsOfHome = () => statementsOfEveryRound(system, openHome);
 
 async function statementsOfThread({ postId }: PostRef): Promise<string[]> {
@@ -31,6 +33,7 @@ async function statementsOfThread({ postId }: PostRef): Promise<string[]> {
 
 async function expectNoStatements(): Promise<void> {
   expect(await statementsOfHome()).toEqual([]);
+  expect(await statementsOfEveryRound(system, openNotifications)).toEqual([]);
   for (const post of [root, reply]) expect(await statementsOfThread(post)).toEqual([]);
 }
 

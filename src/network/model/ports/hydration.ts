@@ -13,7 +13,7 @@ import type { RepostTime } from '../values/repost-time.ts';
 
 /**
  * The gateway's cache of what is displayed with a post: its counts, its author, the viewer's reactions, and the posts that it replies to or quotes.
- * Methods return synchronously on a hit. Use it only for display: the checks before a command read the database.
+ * Methods return synchronously on a hit. It is meant for display: only the database may refuse a command.
  */
 export interface HydrationCache {
   readonly threads: CachedThreads;
