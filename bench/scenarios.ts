@@ -29,6 +29,7 @@ import { measureIdle } from './scenarios/idle.ts';
 import { measureMigration } from './scenarios/migration.ts';
 import { measureChannels } from './scenarios/channels.ts';
 import { measureFeeds } from './scenarios/feeds.ts';
+import { measureOperations } from './scenarios/operations.ts';
 import { measureContinuousBackup } from './scenarios/continuous-backup.ts';
 
 /** A scenario that measures several things in turn yields each result as soon as it has it. */
@@ -61,6 +62,7 @@ const scenarios = {
   migration: measureMigration,
   channels: measureChannels,
   feeds: measureFeeds,
+  operations: measureOperations,
   compare: measureAgainstCheckout,
   tracing: measureTracing,
   'continuous-backup': measureContinuousBackup,
@@ -81,6 +83,7 @@ const long = new Set<string>([
   'migration',
   'channels',
   'feeds',
+  'operations',
   'compare',
   'tracing',
   'continuous-backup',

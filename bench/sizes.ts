@@ -1,6 +1,7 @@
 import type { FollowsSize } from './generated-follows.ts';
 import type { Schedule } from './measure/sides.ts';
 import type { DiskSizes } from './scenarios/disk.ts';
+import type { OperationSizes } from './scenarios/operations.ts';
 import type { ReturningSizes } from './scenarios/returning.ts';
 import type { SeedSize } from './seeded-network.ts';
 import type { HistorySizes } from './traffic/history.ts';
@@ -71,6 +72,7 @@ export interface Sizes {
   /** `compare` measures `pairs` of systems in turn. The schedule is that of `tracing`. */
   readonly overhead: { readonly pairs: number; readonly schedule: Schedule };
   readonly continuousBackup: { readonly schedule: Schedule; readonly settleMs: number; readonly idleMs: number };
+  readonly operations: OperationSizes;
   readonly million: SeedSize;
   readonly disk: DiskSizes;
   readonly returning: ReturningSizes;
@@ -125,6 +127,7 @@ export const fullSizes: Sizes = {
     settleMs: 90_000,
     idleMs: 120_000,
   },
+  operations: { small: 10, large: 1_000, rounds: 7 },
   million: { people: 1_000_000, posts: 1_000_000, readers: 1_000, followed: 500 },
   disk: {
     network: { people: 150_000, posts: 600_000, readers: 0, followed: 0 },
@@ -173,6 +176,7 @@ export const quickSizes: Sizes = {
   scaling: { users: { small: 10, large: 100 }, connections: 4, sessionsMax: 100 },
   overhead: { pairs: 1, schedule: quickSchedule },
   continuousBackup: { schedule: quickSchedule, settleMs: 0, idleMs: 1_000 },
+  operations: { small: 5, large: 10, rounds: 1 },
   million: { people: 2_000, posts: 2_000, readers: 10, followed: 500 },
   disk: { network: { people: 2_000, posts: 2_000, readers: 0, followed: 0 }, limitMb: 256, eventsPerBatch: 256, schedule: quickSchedule },
   returning: {

@@ -15,6 +15,7 @@ test.for(
     ['search', 'pictures', 'feeds'],
     ...(hasRedis ? [['peers'], ['traffic']] : []),
     ['posts', 'fan-out'],
+    ['operations'],
     ['memory', 'scaling', 'federation', 'channels'],
   ].map((names) => names.join(' ')),
 )('the scenarios %s run at a small scale, and report their results and targets', { tags: 'costly' }, (names) =>

@@ -11,7 +11,7 @@ import { gql, type AnyData } from '../graphql-client.ts';
 import { eventually } from '../wait-for.ts';
 import { schema } from './operations.ts';
 
-const serverKey = 'the-server-key-of-the-growth-test';
+export const serverKey = 'the-server-key-of-the-growth-test';
 
 /** A node that can restart on the same data, with clients for its users. */
 export class Site {
@@ -19,13 +19,18 @@ export class Site {
   size = 0;
   /** Requests refer to these ids as `<name>`. */
   readonly ids: Record<string, string> = {};
-  readonly #tokens = new Map<string, string>();
+  /** By handle. */
+  readonly tokens = new Map<string, string>();
   readonly #data: string;
   #port: string | undefined;
   #running: Awaited<ReturnType<typeof runNode>> | undefined;
 
   constructor(data: string) {
     this.#data = data;
+  }
+
+  get running() {
+    return this.#running!;
   }
 
   get database() {
@@ -78,10 +83,10 @@ export class Site {
   }
 
   /** Creates an account without a password, which would be slow to hash. Returns its handle. */
-  async signUp(handle = `newcomer${this.#tokens.size}`): Promise<string> {
+  async signUp(handle = `newcomer${this.tokens.size}`): Promise<string> {
     const document = `mutation ($id: ID!, $handle: String) {
       ensureUser(input: { externalId: $id, handle: $handle }) { created } createUserToken(input: { externalId: $id }) { token } }`;
-    this.#tokens.set(handle, (await gql(this.#running!.node.url!, document, { id: handle, handle }, serverKey)).createUserToken.token);
+    this.tokens.set(handle, (await gql(this.#running!.node.url!, document, { id: handle, handle }, serverKey)).createUserToken.token);
     return handle;
   }
 
@@ -91,17 +96,17 @@ export class Site {
       { job: 'create-user', arguments: account },
       { signal: new AbortController().signal, report: () => undefined },
     );
-    this.#tokens.set('root', (await this.mutate('root', 'login', account, 'token')).token);
+    this.tokens.set('root', (await this.mutate('root', 'login', account, 'token')).token);
   }
 
   query(user: string, document: string, variables?: object): Promise<AnyData> {
-    return gql(this.#running!.node.url!, this.#withIds(document), variables, this.#tokens.get(user));
+    return gql(this.#running!.node.url!, this.withIds(document), variables, this.tokens.get(user));
   }
 
   /** @throws if the mutation is rejected. */
   async mutate(user: string, name: string, input: object, selection = ''): Promise<AnyData> {
     const document = `mutation ($input: ${inputTypeOf(name)}) { it: ${name}(input: $input) { ${selection} userErrors { code } } }`;
-    const { it } = await this.query(user, document, { input: JSON.parse(this.#withIds(JSON.stringify(input))) });
+    const { it } = await this.query(user, document, { input: JSON.parse(this.withIds(JSON.stringify(input))) });
     if (it.userErrors.length > 0) throw new Error(`${name} by ${user}: ${it.userErrors[0].code}`);
     return it;
   }
@@ -112,15 +117,15 @@ export class Site {
 
   /** Returns the JSON response and the link to the next page. */
   async get(user: string, path: string, limit?: number): Promise<{ readonly body: AnyData; readonly next: string | undefined }> {
-    const url = new URL(this.#withIds(path), this.#running!.node.url);
+    const url = new URL(this.withIds(path), this.#running!.node.url);
     if (limit !== undefined) url.searchParams.set('limit', String(limit));
-    const response = await fetch(url, { headers: { authorization: `Bearer ${this.#tokens.get(user)}` } });
+    const response = await fetch(url, { headers: { authorization: `Bearer ${this.tokens.get(user)}` } });
     if (!response.ok) throw new Error(`${url.pathname}: ${await response.text()}`);
     const next = /<([^>]+)>; rel="next"/.exec(response.headers.get('link') ?? '')?.[1];
     return { body: await response.json(), next: next && new URL(next, url).href };
   }
 
-  #withIds(text: string): string {
+  withIds(text: string): string {
     return text.replaceAll(/<([\w.]+)>/g, (_, name: string) => this.ids[name] ?? assert.fail(`there is no id for <${name}>`));
   }
 }

@@ -16,7 +16,7 @@ const emptyLists = [
 ];
 
 /** Each key completes the message "This server does not support …". */
-const routesByFeature: Readonly<Record<string, readonly Parameters<typeof route>[0][]>> = {
+export const routesByFeature: Readonly<Record<string, readonly Parameters<typeof route>[0][]>> = {
   'reactions to announcements': ['PUT announcements/:id/reactions/:name', 'DELETE announcements/:id/reactions/:name'],
   'featured profiles': ['POST accounts/:id/pin', 'POST accounts/:id/unpin', 'POST accounts/:id/endorse', 'POST accounts/:id/unendorse'],
   'featured hashtags': ['POST featured_tags', 'DELETE featured_tags/:id', 'POST tags/:name/feature', 'POST tags/:name/unfeature'],
