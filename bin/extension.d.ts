@@ -125,7 +125,7 @@ export interface FeedPost {
   readonly reason: FeedReason;
   /** How many users whom the viewer follows have recently liked it. It is 0 unless the feed has the source `liked`. */
   readonly likedByFollows: number;
-  /** Whether it is among the viewer's recent likes. */
+  /** Whether the viewer has liked it. An old like may be missed. */
   readonly viewerLikes: boolean;
   /** Whether the viewer wrote it. */
   readonly isOwn: boolean;

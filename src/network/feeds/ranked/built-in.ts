@@ -1,6 +1,8 @@
-import type { FeedPost, FeedReason } from '../../../../bin/extension.d.ts';
-import { describeCandidates } from './candidates/describe.ts';
-import type { Feed } from './feed.ts';
+import type { FeedReason } from '../../../../bin/extension.d.ts';
+import type { Context } from '../../model/context.ts';
+import { measureAges } from './candidates/describe.ts';
+import { authorsOf, findLikes, findRelated } from './candidates/viewer-facts.ts';
+import type { Candidate, Feed } from './feed.ts';
 import { pointsOf } from './popularity/tally.ts';
 
 const top: Feed = {
@@ -13,7 +15,7 @@ const top: Feed = {
 const forYou: Feed = {
   sources: ['home', 'liked', 'popular'],
   postsPerAuthor: 3,
-  score: async (context, candidates) => scoreForYou(await describeCandidates(context, candidates)),
+  score: scoreForYou,
 };
 
 export const builtInFeeds: ReadonlyMap<string, Feed> = new Map([
@@ -28,24 +30,26 @@ const shares: Readonly<Record<FeedReason, number>> = { FOLLOWED: 10, LIKED: 5, P
  * Posts compete only with those that have the same reason, and the reasons then take turns. One score for all would let the site's most
  * popular posts bury the viewer's friends on a large site, and disappear behind them on a small one.
  */
-function scoreForYou(posts: readonly FeedPost[]): (number | null)[] {
-  const byAppeal = (items: readonly { post: FeedPost; appeal: number }[]) => items.toSorted((a, b) => b.appeal - a.appeal);
+async function scoreForYou(context: Context, posts: readonly Candidate[]): Promise<(number | null)[]> {
+  const [liked, followed] = await Promise.all([findLikes(context, posts), findRelated(context, 'follows', authorsOf(posts))]);
+  const friends = await findRelated(context, 'followedBy', followed);
+  const ageHoursOf = measureAges(context.services.clock);
+  const entries = posts.map((post, index) => {
+    // A post that the viewer has liked is one that they have read.
+    const novelty = (liked[index] ? 0.1 : 1) / (1 + ageHoursOf(post) / 48);
+    // Reactions have diminishing returns, and a friend's like is worth several of a stranger's.
+    const appeal = (friends.has(post.authorId) ? 1.5 : 1) * Math.log2(2 + pointsOf(post) + 3 * post.likedByFollows) * novelty ** 2;
+    return { post, index, novelty, appeal };
+  });
+  const others = entries.filter(({ post }) => post.authorId !== context.viewerId);
+  const sortByAppeal = () => others.sort((a, b) => b.appeal - a.appeal);
   const [nextOfAuthor, nextOfReason] = [createCounter(), createCounter()];
-  const others = posts.filter((post) => !post.isOwn).map((post) => ({ post, appeal: appealOf(post) }));
   // Someone who posts all day would otherwise take all the good places of their reason.
-  const varied = byAppeal(others).map(({ post, appeal }) => ({ post, appeal: appeal / nextOfAuthor(post.userId) }));
-  const scores = new Map(byAppeal(varied).map(({ post }) => [post, (shares[post.reason] / nextOfReason(post.reason)) * noveltyOf(post)]));
-  return posts.map((post) => scores.get(post) ?? null);
+  for (const entry of sortByAppeal()) entry.appeal /= nextOfAuthor(entry.post.authorId);
+  const scores = posts.map((): number | null => null);
+  for (const { post, index, novelty } of sortByAppeal()) scores[index] = (shares[post.reason] / nextOfReason(post.reason)) * novelty;
+  return scores;
 }
-
-/** Reactions have diminishing returns, and a friend's like is worth several of a stranger's. */
-function appealOf(post: FeedPost): number {
-  const closeness = post.viewerFollows && post.followsViewer ? 1.5 : 1;
-  return closeness * Math.log2(2 + pointsOf(post) + 3 * post.likedByFollows) * noveltyOf(post) ** 2;
-}
-
-/** A post that the viewer has liked is one that they have read. */
-const noveltyOf = ({ ageHours, viewerLikes }: FeedPost): number => (viewerLikes ? 0.1 : 1) / (1 + ageHours / 48);
 
 /** Returns 1 for the first call with a key, 2 for the second, and so on. */
 function createCounter(): (key: string) => number {

@@ -1,8 +1,7 @@
 import type { FeedPeriod, FeedSource } from '../../../../bin/extension.d.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { Context } from '../../model/context.ts';
-import type { DataJson } from '../../model/values/data.ts';
-import type { Tally } from './popularity/tally.ts';
+import type { CandidateFacts } from '../../model/rows/candidate-facts.ts';
 import type { RankedPost } from './rankings/ranking.ts';
 
 /** A built-in feed, or one that an extension declares. */
@@ -28,12 +27,22 @@ export interface FoundPost extends RankedPost {
 }
 
 /** A post that may be ranked. It is never a reply. */
-export interface Candidate extends FoundPost, Tally {
-  readonly channelId: UserId | null;
-  /** As in `Post.createdAt`, in milliseconds since the epoch. */
-  readonly createdAt: number;
-  readonly hasMedia: boolean;
-  /** Separated by spaces. */
-  readonly topics: string | null;
-  readonly data: DataJson | null;
-}
+export interface Candidate extends FoundPost, CandidateFacts {}
+
+/** Copies field by field, so that all candidates have the same hidden class in V8. */
+export const toCandidate = (post: FoundPost, facts: CandidateFacts): Candidate => ({
+  id: post.id,
+  authorId: post.authorId,
+  reason: post.reason,
+  reasonUserId: post.reasonUserId,
+  isRecommended: post.isRecommended,
+  likedByFollows: post.likedByFollows,
+  channelId: facts.channelId,
+  createdAt: facts.createdAt,
+  hasMedia: facts.hasMedia,
+  topics: facts.topics,
+  data: facts.data,
+  likes: facts.likes,
+  reposts: facts.reposts,
+  replies: facts.replies,
+});

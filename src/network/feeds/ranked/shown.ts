@@ -15,7 +15,7 @@ import type { RankedPost } from './rankings/ranking.ts';
 // A stored ranking grants no access. Whatever can change is checked when the posts are ranked, and again for each page.
 
 /** A condition on `posts`: it may be put before users who did not choose its author. Remote users have no way to opt out of that. */
-const canBeRecommended = `((${isInAnyChannel} or not posts.unlisted) and posts.remote is null
+export const canBeRecommended = `((${isInAnyChannel} or not posts.unlisted) and posts.remote is null
   and (not posts.history or posts.migrated_id is not null) and ${canPostTrend} and ${isCountedAccount('posts.author_id')})`;
 
 /** A condition on `posts`. As in their home timeline, a manager is an ordinary member here. The statement needs `hiddenFrom(viewer)`. */

@@ -2,6 +2,7 @@ import type { UserId } from '../../../events/ids.ts';
 import type { Position } from '../../../events/position.ts';
 import type { MaybePromise } from '../../../platform/maybe-promise.ts';
 import type { PostId } from '../values/post-id.ts';
+import type { PublicCandidate } from '../rows/candidate-facts.ts';
 import type { PostRow } from '../rows/post-row.ts';
 import type { ThreadLine } from '../rows/thread-line.ts';
 import type { UserRow } from '../rows/user-row.ts';
@@ -45,6 +46,8 @@ export interface HydrationCache {
   mentionedUsers(viewer: UserId | null, id: PostId): MaybePromise<UserRow[]>;
   /** Undefined if the caller has to query the database. */
   repostTime(reposter: UserId, position: Position): RepostTime | undefined;
+  /** Null if a feed may not show the post to a visitor. */
+  publicCandidate(id: PostId): MaybePromise<PublicCandidate | null>;
   accountSummary(id: UserId): MaybePromise<AccountSummary>;
   /** Undefined if the caller has to query the database. */
   postSummary(viewer: CachedViewer | undefined, post: PostRow): MaybePromise<PostSummary | undefined>;
@@ -60,7 +63,7 @@ export interface CachedViewer {
   /** Undefined if the caller has to query the database. */
   hasPost(set: PostSet, post: PostRow): boolean | undefined;
   /** Undefined if the caller has to query the database. */
-  has(set: Exclude<ViewerSet, PostSet>, id: PostId | UserId): boolean | undefined;
+  has(set: Exclude<ViewerSet, 'reposted'>, id: PostId | UserId): boolean | undefined;
   /** False if the set may have members. */
   isEmpty(set: ViewerSet): boolean;
 }

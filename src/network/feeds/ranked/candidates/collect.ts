@@ -1,11 +1,12 @@
 import type { FeedPeriod, FeedSource } from '../../../../../bin/extension.d.ts';
 import { limits } from '../../../../config/limits.ts';
-import type { Context, NetworkServices } from '../../../model/context.ts';
+import type { Context } from '../../../model/context.ts';
 import type { Candidate, Feed, FoundPost } from '../feed.ts';
 import { pointsOf } from '../popularity/tally.ts';
 import { findDeserving, findVariedNewest, isCrowded } from './crowding.ts';
-import { loadCandidates } from './queries.ts';
-import { siteSource, type Source } from './sources.ts';
+import { loadThroughCache, type LoadCandidates } from './load.ts';
+import { readCandidates } from './queries.ts';
+import { siteSource, type PopularPost, type Source } from './sources.ts';
 
 const dayMs = 86_400_000;
 const periodMs: Readonly<Record<FeedPeriod, number>> = { DAY: dayMs, WEEK: 7 * dayMs, MONTH: 30 * dayMs };
@@ -16,44 +17,44 @@ export interface Selection extends Pick<Feed, 'period' | 'onlyPopular' | 'readsD
 
 /** The candidates of all sources, newest first and without duplicates. The sources share `limits.feedCandidatesMax` equally. */
 export async function collectCandidates(
-  { services, loaders, viewerId }: Context,
+  context: Context,
   sources: readonly (Source | Extract<FeedSource, 'popular'>)[],
   selection: Selection,
 ): Promise<Candidate[]> {
   const count = Math.floor(limits.feedCandidatesMax / sources.length);
-  const load = (viewer: typeof viewerId, some: readonly Source[]) => loadFrom(services, viewer, some, selection, count);
+  const { services, loaders } = context;
+  const { readsData = false } = selection;
+  const collect = (some: readonly Source[], load: LoadCandidates) => collectFrom(some, { ...selection, count }, services.clock.now(), load);
   const [own, site] = await Promise.all([
-    load(
-      viewerId,
+    collect(
       sources.filter((source) => source !== 'popular'),
+      loadThroughCache(context, readsData),
     ),
     sources.includes('popular')
       ? services.siteCandidates.get(JSON.stringify([selection, count]), loaders.minPosition, () =>
-          load(null, [siteSource(services, selection.includesChannels)]),
+          collect([siteSource(services, selection.includesChannels)], (found) => readCandidates(services.database, null, found, readsData)),
         )
       : [],
   ]);
   return merge([...own, ...site]).sort((a, b) => b.createdAt - a.createdAt);
 }
 
-async function loadFrom(
-  { database, clock }: NetworkServices,
-  viewer: Context['viewerId'],
+/** `count` is the room of each source. */
+async function collectFrom(
   sources: readonly Source[],
-  { period, onlyPopular = false, readsData = false }: Selection,
-  count: number,
+  { period, onlyPopular = false, count }: Selection & { readonly count: number },
+  now: number,
+  loadAny: LoadCandidates,
 ): Promise<Candidate[]> {
-  const now = Math.round(clock.now());
   // The popular posts of a whole week would crowd out those of today.
-  const starts = (period ? [periodMs[period]] : [periodMs.DAY, periodMs.WEEK]).map((ms) => now - ms);
+  const starts = (period ? [periodMs[period]] : [periodMs.DAY, periodMs.WEEK]).map((ms) => Math.round(now) - ms);
   const share = Math.floor((onlyPopular ? count : count / 2) / starts.length);
-  const load = (found: readonly FoundPost[]) =>
-    loadCandidates(database, viewer, merge(found), { since: period ? starts[0]! : -Number.MAX_SAFE_INTEGER, readsData });
+  const load: LoadCandidates = async (found) => (await loadAny(merge(found))).filter(({ createdAt }) => !period || createdAt >= starts[0]!);
 
   const lists = sources.flatMap((source) => starts.map((since) => ({ source, since })));
   const [newest, popular] = await Promise.all([
     Promise.all(sources.map(async (source) => (onlyPopular ? [] : findVariedNewest(source, count)))),
-    Promise.all(lists.map(async ({ source, since }) => (await source.popular?.(since, share)) ?? [])),
+    Promise.all(sources.map((source) => findPopularSince(source, starts, share))).then((each) => each.flat()),
   ]);
   const fill = (best: readonly FoundPost[][]) =>
     sources.flatMap((source, at) =>
@@ -71,6 +72,13 @@ async function loadFrom(
   // On a quiet site, even a single reaction puts a post among the most popular.
   const pointsMin = onlyPopular ? 1 : limits.trendAccountsMin;
   return candidates.map((each) => (each.reason === 'POPULAR' && pointsOf(each) < pointsMin ? { ...each, reason: 'RECENT' } : each));
+}
+
+/** One list for each of `starts`, of which the last is the earliest. If that list is not full, it contains all posts of the others. */
+async function findPopularSince({ popular }: Source, starts: readonly number[], count: number): Promise<PopularPost[][]> {
+  const longest = (await popular?.(starts.at(-1)!, count)) ?? [];
+  const shorter = starts.slice(0, -1).map(async (since) => (longest.length < count ? [] : popular!(since, count)));
+  return [...(await Promise.all(shorter)), longest];
 }
 
 const precedence = ['FOLLOWED', 'REPOSTED', 'LIKED', 'POPULAR', 'RECENT'] satisfies FoundPost['reason'][];

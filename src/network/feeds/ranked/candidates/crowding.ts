@@ -1,6 +1,7 @@
 import { limits } from '../../../../config/limits.ts';
 import type { Candidate, FoundPost } from '../feed.ts';
 import { pointsOf } from '../popularity/tally.ts';
+import type { LoadCandidates } from './load.ts';
 import type { FindPopular, PopularPost, Source } from './sources.ts';
 
 // A source has room for only so many candidates. One account that posts all day could take all of it, and so could a wave of spam that was
@@ -30,7 +31,7 @@ export function isCrowded(list: readonly PopularPost[], candidates: readonly Can
 export async function findDeserving(
   popular: FindPopular,
   { since, count }: { readonly since: number; readonly count: number },
-  load: (found: readonly FoundPost[]) => Promise<Candidate[]>,
+  load: LoadCandidates,
 ): Promise<FoundPost[]> {
   const { within, excess } = splitExcess(await popular(since, limits.feedSearchDepth * limits.feedCandidatesMax), count);
   const loaded = await load([...within, ...excess].slice(0, limits.feedSearchDepth * count));

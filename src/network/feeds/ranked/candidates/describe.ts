@@ -1,31 +1,26 @@
 import type { FeedPost } from '../../../../../bin/extension.d.ts';
-import { all } from '../../../../platform/maybe-promise.ts';
+import type { Clock } from '../../../../platform/clock.ts';
 import type { Context } from '../../../model/context.ts';
 import { decodeData } from '../../../model/values/data.ts';
 import type { Candidate } from '../feed.ts';
-import { findLatestLikes } from './queries.ts';
+import { authorsOf, findLikes, findRelated } from './viewer-facts.ts';
 
 const minuteMs = 60_000;
 
-/** What a score function sees of each candidate. The objects are new, so an extension that changes them affects no other request. */
-export async function describeCandidates({ services, loaders, viewerId }: Context, candidates: readonly Candidate[]): Promise<FeedPost[]> {
-  const authors = viewerId === null ? [] : [...new Set(candidates.map(({ authorId }) => authorId))];
-  const authorsWith = async (relation: 'follows' | 'followedBy') => {
-    const flags = await all(authors.map((author) => loaders.shownRelation(author, relation)));
-    return new Set(authors.filter((_, index) => flags[index]));
-  };
+/** What an extension sees of each candidate. The objects are new, so an extension that changes them affects no other request. */
+export async function describeCandidates(context: Context, candidates: readonly Candidate[]): Promise<FeedPost[]> {
+  const authors = authorsOf(candidates);
   const [followed, followers, liked] = await Promise.all([
-    authorsWith('follows'),
-    authorsWith('followedBy'),
-    viewerId && findLatestLikes(services.database, viewerId),
+    findRelated(context, 'follows', authors),
+    findRelated(context, 'followedBy', authors),
+    findLikes(context, candidates),
   ]);
-  // With a clock that moves in steps, requests in the same minute usually get the same order, which is stored once.
-  const now = Math.ceil(services.clock.now() / minuteMs) * minuteMs;
-  return candidates.map((post) => ({
+  const ageHoursOf = measureAges(context.services.clock);
+  return candidates.map((post, index) => ({
     id: post.id,
     userId: post.authorId,
     channelId: post.channelId,
-    ageHours: Math.max(0, now - post.createdAt) / 3_600_000,
+    ageHours: ageHoursOf(post),
     likes: post.likes,
     reposts: post.reposts,
     replies: post.replies,
@@ -34,9 +29,15 @@ export async function describeCandidates({ services, loaders, viewerId }: Contex
     data: decodeData(post.data),
     reason: post.reason,
     likedByFollows: post.likedByFollows,
-    viewerLikes: liked?.has(post.id) ?? false,
-    isOwn: post.authorId === viewerId,
+    viewerLikes: liked[index]!,
+    isOwn: post.authorId === context.viewerId,
     viewerFollows: followed.has(post.authorId),
     followsViewer: followers.has(post.authorId),
   }));
+}
+
+/** Returns ages in hours. They move in steps, so requests in the same minute usually get the same order, which is stored once. */
+export function measureAges(clock: Clock): (post: Candidate) => number {
+  const now = Math.ceil(clock.now() / minuteMs) * minuteMs;
+  return ({ createdAt }) => Math.max(0, now - createdAt) / 3_600_000;
 }

@@ -5,6 +5,7 @@ import { plainArray } from '../../../../projections/postgres/database.ts';
 import type { AfterBatchHook } from '../../../../projections/tables/create-projection.ts';
 import { inSchema } from '../../../../projections/tables/table-sql.ts';
 import { readModelTable } from '../../../model/declarations/table.ts';
+import type { Tally } from '../../../model/rows/candidate-facts.ts';
 import { live } from '../../../model/sql/live-schema.ts';
 import { isInactive, isLimited } from '../../../visibility/accounts-sql.ts';
 import { ifFollowersOnly } from '../../../content/narrowing/events.ts';
@@ -80,13 +81,6 @@ const countRepliers = `case when posts.reply_count = 0 then 0 else (select count
       and not exists (select from ${live}.hidden_answers mark where mark.post_id = replies.post_id and mark.hides offset 0)
     order by replier_id limit ${limits.rankedRepliersMax}) replier
   where not ${isLimited('replier.replier_id')} and not ${isInactive('replier.replier_id')}) end::int`;
-
-/** The accounts whose reactions to a post count. */
-export interface Tally {
-  readonly likes: number;
-  readonly reposts: number;
-  readonly replies: number;
-}
 
 /** Selects the `Tally` of the row `posts`. */
 export const tallyColumns = `${countReactions('likes', 'like_count', false)} as likes,

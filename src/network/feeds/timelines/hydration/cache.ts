@@ -21,6 +21,8 @@ import { noMentions, type ResolvedPost } from '../../../model/rows/resolved-post
 import { isBlocked, isHidden } from '../../../visibility/accounts-policy.ts';
 import { canViewPost, isMeantFor, passesFeedRules } from '../../../visibility/policy.ts';
 import type { AccountSummary, PostSummary } from '../../../model/rows/summaries.ts';
+import type { PublicCandidate } from '../../../model/rows/candidate-facts.ts';
+import { CandidateCache } from '../../ranked/candidates/cache.ts';
 import { ListCache } from '../../lists/cache.ts';
 import { NotificationCache } from '../../notifications/cache.ts';
 import { ThreadCache } from './threads.ts';
@@ -47,6 +49,7 @@ export class IndexedHydrationCache implements HydrationCache {
   readonly notifications: NotificationCache;
   readonly threads: ThreadCache;
   readonly #viewers: ViewerCache;
+  readonly #candidates: CandidateCache;
   /** Only the Mastodon API and `User.staffRole` read these. */
   readonly #accounts: RowCache<UserId, AccountSummary>;
   readonly #rows: PageRows;
@@ -60,6 +63,7 @@ export class IndexedHydrationCache implements HydrationCache {
     this.#viewers = new ViewerCache(database, this.deletions);
     this.#accounts = new RowCache((ids) => readAccounts(database, ids), this.deletions, accountsBytesMax);
     this.#rows = new PageRows(database, logId, index, this.deletions, this.#viewers);
+    this.#candidates = new CandidateCache(database, index, this.deletions);
     this.#index = index;
   }
 
@@ -71,6 +75,7 @@ export class IndexedHydrationCache implements HydrationCache {
     this.lists.apply(event, user);
     this.notifications.apply(event, user, position, time);
     this.threads.apply(event);
+    this.#candidates.apply(event);
     if (accountEvents.has(event.type)) this.#accounts.invalidate(user);
     if (event.type === 'AccountDeleted') this.deletions.begin();
     const hasCase = this.#rows.apply(event, user, position, time);
@@ -166,6 +171,10 @@ export class IndexedHydrationCache implements HydrationCache {
       );
       return when(all(visible.map((user) => this.user(user))), (users) => users.filter((user) => user !== null));
     });
+  }
+
+  publicCandidate(id: PostId): MaybePromise<PublicCandidate | null> {
+    return this.#candidates.get(id);
   }
 
   repostTime(reposter: UserId, position: Position): RepostTime | undefined {
