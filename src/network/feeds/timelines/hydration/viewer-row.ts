@@ -23,8 +23,8 @@ const setNames = Object.keys(sources) as ViewerSet[];
 
 type Columns = Record<ViewerSet, string> & AsOf & { readonly id: UserId; readonly depth: number };
 
-/** An upper estimate for a row whose sets are empty. */
-const bytesOfEmptyRow = 600;
+/** An estimate for the objects of a row, without its ids. */
+const bytesPerRow = 1_000;
 
 /** Everything that is cached about one viewer. Events change it in place. */
 export class ViewerRow implements CachedViewer, AsOf {
@@ -41,7 +41,7 @@ export class ViewerRow implements CachedViewer, AsOf {
   }
 
   get bytes(): number {
-    return setNames.reduce((sum, name) => sum + this.sets[name].bytes, bytesOfEmptyRow);
+    return setNames.reduce((sum, name) => sum + this.sets[name].bytes, bytesPerRow);
   }
 
   hasPost(name: PostSet, post: PostRow): boolean | undefined {

@@ -10,7 +10,7 @@ import { depths, readViewers, type ViewerRow } from './viewer-row.ts';
 
 const viewersBytesMax = 16 * 1024 ** 2;
 
-/** A changed id takes three times the memory of one that was read, so a row is read again after this many changes to one set. */
+/** A changed id takes over twice the memory of one that was read, so a row is read again after this many changes to one set. */
 export const changesMax = 1_000;
 
 /** The part of the hydration cache that has one row for each viewer. The first page of a visit reads it, and events keep it current. */
