@@ -6,6 +6,9 @@ const none = -1;
 const hyphen = 45;
 const letterA = 97;
 
+/** Enough for the viewers, authors and channels of the current requests, and small enough to stay in the CPU's cache. */
+const recentMax = 1_024;
+
 /**
  * Assigns consecutive integers, from 0, to user ids. A `Map` of strings would use more memory, and take three times as long to load
  * millions of follows.
@@ -17,12 +20,22 @@ export class UserNumbers {
   #slots = new Int32Array(1_024).fill(none);
   #size = 0;
   readonly #key = new Uint32Array(wordsPerId);
+  /** A page asks about the same few ids dozens of times, and parsing one takes several times as long as this lookup. */
+  readonly #recent = new Map<UserId, number>();
 
   get size(): number {
     return this.#size;
   }
 
   of(id: UserId): number {
+    let number = this.#recent.get(id);
+    if (number !== undefined) return number;
+    if (this.#recent.size === recentMax) this.#recent.clear();
+    this.#recent.set(id, (number = this.#parse(id)));
+    return number;
+  }
+
+  #parse(id: UserId): number {
     const key = this.#key;
     let digits = 0;
     for (let at = 0; at < id.length; at += 1) {
