@@ -1,7 +1,7 @@
 import DataLoader from 'dataloader';
 import { all, when, type MaybePromise } from '../../../platform/maybe-promise.ts';
 import type { Context } from '../../model/context.ts';
-import type { ThreadSummary } from '../../model/rows/summaries.ts';
+import type { ThreadIdentity, ThreadSummary } from '../../model/rows/summaries.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import { sharedStatement } from '../../model/sql/shared-statement.ts';
 import type { PostId } from '../../model/values/post-id.ts';
@@ -11,9 +11,14 @@ import { hasMutedThread, threadOf, threadReplyCount } from '../threads/rules.ts'
 import { followsThreadSince } from './queries.ts';
 
 /** Every page of a thread needs these facts. What the hydration cache lacks is one statement, which concurrent requests share. */
-interface ThreadState extends ThreadSummary {
+interface ThreadState extends ThreadIdentity, ThreadSummary {
   readonly isFollowed: boolean;
   readonly isMuted: boolean;
+}
+
+/** Returns the id and the lock of the post's thread, which need no check of the viewer. */
+export function identifyThread(context: Context, postId: PostId): MaybePromise<ThreadIdentity> {
+  return context.loaders.cache?.threads.identify(postId) ?? loadThreadState(context, postId);
 }
 
 /** Returns the summary of the post's thread. */
@@ -25,7 +30,7 @@ export function getThreadSummary(context: Context, postId: PostId): MaybePromise
 export function getThreadChoices(context: Context, postId: PostId): MaybePromise<Pick<ThreadState, 'isFollowed' | 'isMuted'>> {
   const { loaders, viewerId } = context;
   if (viewerId === null) return { isFollowed: false, isMuted: false };
-  return when(all([loaders.cachedViewer, loaders.cache?.threads.summary(viewerId, postId)]), ([cached, thread]) => {
+  return when(all([loaders.cachedViewer, loaders.cache?.threads.identify(postId)]), ([cached, thread]) => {
     const isFollowed = thread && cached?.has('followedThreads', thread.threadId);
     const isMuted = thread && cached?.has('mutedThreads', thread.threadId);
     return isFollowed === undefined || isMuted === undefined ? loadThreadState(context, postId) : { isFollowed, isMuted };

@@ -3,7 +3,7 @@ import { toPayload } from '../../model/graphql/payload.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import { getThread } from '../threads/service/read.ts';
 import { canChangeLock, lockThread } from './service.ts';
-import { getThreadSummary } from '../thread-follows/thread-state.ts';
+import { identifyThread } from '../thread-follows/thread-state.ts';
 
 export const resolvers = {
   Mutation: {
@@ -16,6 +16,6 @@ export const resolvers = {
   },
 
   ThreadActivity: {
-    isLocked: ({ postId }, _, context) => when(getThreadSummary(context, postId), ({ isLocked }) => isLocked),
+    isLocked: ({ postId }, _, context) => when(identifyThread(context, postId), ({ isLocked }) => isLocked),
   },
 } satisfies Resolvers;

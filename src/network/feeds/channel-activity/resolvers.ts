@@ -1,7 +1,7 @@
 import { viewerOf } from '../../../gateway/context.ts';
 import { when } from '../../../platform/maybe-promise.ts';
 import { getChannel } from '../../content/channels/service/read.ts';
-import { getThreadSummary } from '../../content/thread-follows/thread-state.ts';
+import { getThreadSummary, identifyThread } from '../../content/thread-follows/thread-state.ts';
 import { toPayload } from '../../model/graphql/payload.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import { markAllChannelsRead, markChannelRead, markPostsRead } from './mark-read.ts';
@@ -37,8 +37,8 @@ export const resolvers = {
   },
 
   ThreadActivity: {
-    threadId: ({ postId }, _, context) => when(getThreadSummary(context, postId), ({ threadId }) => threadId),
-    firstPost: ({ postId }, _, context) => when(getThreadSummary(context, postId), ({ threadId }) => context.loaders.shownPost(threadId)),
+    threadId: ({ postId }, _, context) => when(identifyThread(context, postId), ({ threadId }) => threadId),
+    firstPost: ({ postId }, _, context) => when(identifyThread(context, postId), ({ threadId }) => context.loaders.shownPost(threadId)),
     replyCount: ({ postId }, _, context) => when(getThreadSummary(context, postId), ({ replyCount }) => replyCount),
     isUnread: (thread, _, context) => when(getUnreadInThread(context, thread), ({ isFirstPostUnread }) => isFirstPostUnread),
     unreadReplyIds: (thread, _, context) => when(getUnreadInThread(context, thread), ({ replyIds }) => replyIds),

@@ -8,7 +8,7 @@ import type { ThreadLine } from '../rows/thread-line.ts';
 import type { UserRow } from '../rows/user-row.ts';
 import type { ViewerReactions, Relation } from '../rows/viewer-state.ts';
 import type { ResolvedPost } from '../rows/resolved-post.ts';
-import type { AccountSummary, PostSummary, ThreadSummary } from '../rows/summaries.ts';
+import type { AccountSummary, PostSummary, ThreadIdentity, ThreadSummary } from '../rows/summaries.ts';
 import type { ChannelRow } from '../values/channel.ts';
 import type { RepostTime } from '../values/repost-time.ts';
 
@@ -75,6 +75,8 @@ export interface CachedThreads {
   /** Depth first, with older replies before newer ones. */
   descendantIds(viewer: UserId | null, id: PostId, count: number): MaybePromise<PostId[] | undefined>;
   line(viewer: UserId | null, id: PostId): MaybePromise<ThreadLine | undefined>;
+  /** `id` is any post of the thread. */
+  identify(id: PostId): MaybePromise<ThreadIdentity>;
   /** `id` is any post of the thread. */
   summary(viewer: UserId | null, id: PostId): MaybePromise<ThreadSummary | undefined>;
 }

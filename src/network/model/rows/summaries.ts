@@ -19,12 +19,17 @@ export interface PostSummary extends ViewerReactions {
   readonly quotes: number;
 }
 
-/** The thread of a post. */
+/** What every viewer of a post may learn about its thread. */
+export interface ThreadIdentity {
+  readonly threadId: PostId;
+  readonly isLocked: boolean;
+}
+
+/** The thread of a post, as one viewer sees it. */
 export interface ThreadSummary {
   readonly threadId: PostId;
   /** For a viewer who cannot read the thread, only the post's direct replies. */
   readonly replyCount: number;
-  readonly isLocked: boolean;
   /** Also true if the first post was deleted. */
   readonly mayBeInChannel: boolean;
 }

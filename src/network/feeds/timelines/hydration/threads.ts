@@ -4,7 +4,7 @@ import { all, when, type MaybePromise } from '../../../../platform/maybe-promise
 import type { Queryable } from '../../../../projections/postgres/database.ts';
 import type { CachedThreads } from '../../../model/ports/hydration.ts';
 import type { ResolvedPost } from '../../../model/rows/resolved-post.ts';
-import type { ThreadSummary } from '../../../model/rows/summaries.ts';
+import type { ThreadIdentity, ThreadSummary } from '../../../model/rows/summaries.ts';
 import type { ThreadLine } from '../../../model/rows/thread-line.ts';
 import type { PostId } from '../../../model/values/post-id.ts';
 import { blocksDomainOf, isHidden } from '../../../visibility/accounts-policy.ts';
@@ -58,6 +58,13 @@ export class ThreadCache implements CachedThreads {
         // This event does not name the parent.
         return this.#links.invalidateAll();
     }
+  }
+
+  identify(id: PostId): MaybePromise<ThreadIdentity> {
+    return when(this.#links.get(id), (link) => {
+      const { threadId } = link!;
+      return threadId === id ? link! : when(this.#links.get(threadId), (first) => ({ threadId, isLocked: first!.isLocked }));
+    });
   }
 
   /** Mirrors `readStates`, for a viewer who can read the thread. A page of a channel asks this for every post, so a hit waits for nothing. */
@@ -138,14 +145,14 @@ export class ThreadCache implements CachedThreads {
     viewerId: UserId | null,
     post: ResolvedPost | null,
     threadId: PostId,
-    { replyCount, isLocked }: ThreadLink,
+    { replyCount }: ThreadLink,
     first: ResolvedPost | null,
   ): ThreadSummary | undefined {
     const viewer = this.#index.relations.viewer(viewerId);
     const channel = post?.row.channel;
     if (channel && !canReadChannel(viewer, channel)) return undefined;
     if (first && !(this.#canJudge(first) && isInAudience(viewer, first))) return undefined;
-    return { threadId, replyCount, isLocked, mayBeInChannel: first === null || first.row.channel !== undefined };
+    return { threadId, replyCount, mayBeInChannel: first === null || first.row.channel !== undefined };
   }
 
   /** `link` is that of any post in the thread, if it is cached. */
