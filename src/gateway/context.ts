@@ -90,6 +90,12 @@ export interface GatewayContext extends Credentials {
   readonly action?: { hasBegun: boolean };
 }
 
+/** The part of a context that is the same for all viewers. */
+export interface SiteContext {
+  readonly services: GatewayServices;
+  readonly clientInfo: Pick<ClientInfo, 'publicUrl'>;
+}
+
 export interface ClientInfo {
   /** The client's IP address. Used only for rate limits, and never logged. */
   readonly address: string;

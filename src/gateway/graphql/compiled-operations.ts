@@ -2,14 +2,15 @@ import { getVariableValues, visit, type GraphQLSchema, type OperationDefinitionN
 import { LRUCache } from 'lru-cache';
 import { scaledCacheSize } from '../../platform/machine-memory.ts';
 import type { MaybePromise } from '../../platform/maybe-promise.ts';
+import type { SiteContext } from '../context.ts';
 import { cachedDocumentsMax, prepareDocument } from './documents.ts';
 import { Execution, type SerializedResult } from './execution.ts';
 import { planOperation, type Plan } from './plan.ts';
 import type { GraphqlRequest } from './request.ts';
 import { TemplateCache } from './templates.ts';
 
-// Frequent operations are compiled to a plan that serializes the response directly to JSON. Posts and users are serialized once, and then
-// copied from templates. `test/simulation/graphql` compares the results with those of graphql-js.
+// Frequent operations are compiled to a plan that serializes the response directly to JSON. Cached posts and users are rendered once, and
+// then copied from templates. `test/simulation/graphql` compares the results with those of graphql-js.
 
 /** The number of executions before an operation is compiled. */
 export const compiledAfter = 2;
@@ -34,14 +35,14 @@ export class CompiledOperations {
   }
 
   /** Returns undefined if the operation is not compiled. The caller then falls back to graphql-js. */
-  execute(definition: OperationDefinitionNode, request: GraphqlRequest, context: unknown): MaybePromise<SerializedResult> | undefined {
+  execute(definition: OperationDefinitionNode, request: GraphqlRequest, context: SiteContext): MaybePromise<SerializedResult> | undefined {
     let entry = this.#entries.get(definition);
     if (entry === undefined) this.#entries.set(definition, (entry = { requests: 0 }));
     if (entry.requests++ === compiledAfter) entry.plan = this.#compile(definition, request.query);
     if (entry.plan === undefined) return undefined;
     const declared = definition.variableDefinitions ?? [];
     const { variableValues, errors } = getVariableValues(this.#schema, declared, request.variables ?? {}, { maxErrors: variableErrorsMax });
-    return errors ? { errors } : new Execution(entry.plan, this.#templates, variableValues, context).run();
+    return errors ? { errors } : new Execution(entry.plan, this.#templates.forSite(context), variableValues, context).run();
   }
 
   #compile(definition: OperationDefinitionNode, query: string): Plan | undefined {

@@ -10,8 +10,8 @@ import {
 } from 'graphql';
 import type { MaybePromise } from '../../platform/maybe-promise.ts';
 import { toJson, type Json } from './json.ts';
-import type { Field, Plan, Selection, Shape } from './plan.ts';
-import { matches, type TemplateCache } from './templates.ts';
+import { emptyList, type Field, type Plan, type Selection, type Shape } from './plan.ts';
+import type { Row, SiteTemplates, Template } from './templates.ts';
 
 /** `json` is the serialized `data`. It is absent if execution did not start. */
 export interface SerializedResult {
@@ -19,11 +19,9 @@ export interface SerializedResult {
   readonly errors?: readonly GraphQLError[] | undefined;
 }
 
-type Row = Readonly<Record<string, unknown>>;
 type Path = ResponsePath | undefined;
 
 const rootValue: Row = Object.freeze({});
-const noArguments = Object.freeze({});
 
 /** A compiled operation is never aborted, and nothing waits for its abandoned work. */
 const asyncInfo: Pick<GraphQLResolveInfo, 'getAbortSignal' | 'getAsyncHelpers'> = {
@@ -34,12 +32,12 @@ const asyncInfo: Pick<GraphQLResolveInfo, 'getAbortSignal' | 'getAsyncHelpers'> 
 /** Executes one request according to section 6 of the GraphQL specification. It stays synchronous wherever the resolvers are. */
 export class Execution {
   readonly #plan: Plan;
-  readonly #templates: TemplateCache;
+  readonly #templates: SiteTemplates;
   readonly #variables: VariableValues;
   readonly #context: unknown;
   #errors: GraphQLError[] | undefined;
 
-  constructor(plan: Plan, templates: TemplateCache, variables: VariableValues, context: unknown) {
+  constructor(plan: Plan, templates: SiteTemplates, variables: VariableValues, context: unknown) {
     this.#plan = plan;
     this.#templates = templates;
     this.#variables = variables;
@@ -63,27 +61,39 @@ export class Execution {
   #object(start: Json, selection: Selection, row: Row, path: Path): MaybePromise<Json> {
     const { fields } = selection;
     if (fields.length === 0) return `${start}{}`;
-    const values = fields.map((field) => this.#resolve(field, row, path));
-    const template = selection.layout && this.#templates.of(selection, row['id'], values);
+    const template = this.#templates.of(selection, row);
+    if (template) return this.#fill(start, template, fields, row, path);
     let json = start;
-    let copiedUpTo = 0;
     let pendingParts: MaybePromise<Json>[] | undefined;
-    for (let at = 0; at < fields.length; at += 1) {
-      if (template) {
-        if (matches(template.values[at], values[at])) continue;
-        // Counts and flags are cheap to serialize, but an edited text deserves a new template.
-        if (typeof template.values[at] === 'string') this.#templates.delete(selection, row['id']);
-        json += template.json.slice(copiedUpTo, template.offsets[at]);
-        copiedUpTo = template.offsets[at + 1]!;
-      }
-      const part = this.#field(fields[at]!, values[at], path);
+    for (const field of fields) {
+      const part = this.#field(field, this.#resolve(field, row, path), path);
       if (typeof part === 'string') json += part;
       else {
         (pendingParts ??= []).push(json, part);
         json = '';
       }
     }
-    json += template ? template.json.slice(copiedUpTo) : '}';
+    return pendingParts ? joinAsync(pendingParts, `${json}}`) : `${json}}`;
+  }
+
+  #fill(start: Json, { json: shared, gaps }: Template, fields: readonly Field[], row: Row, path: Path): MaybePromise<Json> {
+    let json = start;
+    let copiedUpTo = 0;
+    let pendingParts: MaybePromise<Json>[] | undefined;
+    for (let at = 0; at < gaps.length; at += 2) {
+      const field = fields[gaps[at]!]!;
+      const value = this.#resolve(field, row, path);
+      if (isUsual(field, value)) continue;
+      json += shared.slice(copiedUpTo, gaps[at + 1]);
+      copiedUpTo = gaps[at + 1]! + field.usual.length;
+      const part = this.#field(field, value, path);
+      if (typeof part === 'string') json += part;
+      else {
+        (pendingParts ??= []).push(json, part);
+        json = '';
+      }
+    }
+    json += shared.slice(copiedUpTo);
     return pendingParts ? joinAsync(pendingParts, json) : json;
   }
 
@@ -110,7 +120,7 @@ export class Execution {
   #resolve(field: Field, row: Row, path: Path): unknown {
     const { definition, resolve } = field;
     try {
-      const args = definition.args.length === 0 ? noArguments : getArgumentValues(definition, field.nodes[0]!, this.#variables);
+      const args = field.args ?? getArgumentValues(definition, field.nodes[0]!, this.#variables);
       if (resolve !== undefined) return resolve(row, args, this.#context, field.wantsInfo ? this.#info(field, path) : (undefined as never));
       const property = row[definition.name];
       return typeof property === 'function' ? property.call(row, args, this.#context, this.#info(field, path)) : property;
@@ -173,6 +183,10 @@ export class Execution {
     const [path, variableValues] = [extendPath(prev, key), this.#variables];
     return { fieldName, fieldNodes, returnType, parentType, path, schema, fragments, rootValue, operation, variableValues, ...asyncInfo };
   }
+}
+
+function isUsual({ usualValue }: Field, value: unknown): boolean {
+  return usualValue === emptyList ? Array.isArray(value) && value.length === 0 : usualValue === (value ?? null);
 }
 
 function extendPath(prev: Path, key: string | number): ResponsePath {

@@ -1,14 +1,17 @@
 import {
   GraphQLBoolean,
+  GraphQLInt,
   Kind,
   SchemaMetaFieldDef,
   TypeMetaFieldDef,
   TypeNameMetaFieldDef,
+  getArgumentValues,
   getNullableType,
   isAbstractType,
   isLeafType,
   isListType,
   isNonNullType,
+  visit,
   type DocumentNode,
   type FieldNode,
   type FragmentDefinitionNode,
@@ -23,6 +26,7 @@ import {
   type SelectionSetNode,
 } from 'graphql';
 import { originalResolverOf } from './safe-resolver.ts';
+import { siteResolverOf, type SiteResolver } from './site-resolver.ts';
 
 // A plan is the request-independent part of an operation: its fields in response order, with fragments inlined and duplicate fields merged.
 
@@ -39,7 +43,7 @@ interface Source {
 /** The fields selected on one object. */
 export interface Selection {
   readonly fields: readonly Field[];
-  /** Selections with the same layout share their templates. Only a `Node` has one, because a template is stored under the object's id. */
+  /** Selections with the same layout share their templates. Only a `Node` has one, because other rows are not cached. */
   readonly layout: string | undefined;
 }
 
@@ -51,7 +55,15 @@ export interface Field {
   /** `start` followed by `null` or `false`, if the field's type allows that value. */
   readonly ifNull: string | undefined;
   readonly ifFalse: string | undefined;
+  /** `start` followed by `usualValue`, or an empty string if the field has none. */
+  readonly usual: string;
+  /** The most likely value of a field that depends on the viewer: false, 0, null or `emptyList`. */
+  readonly usualValue: unknown;
   readonly shape: Shape;
+  /** Undefined if they have to be coerced for each request. */
+  readonly args: Readonly<Record<string, unknown>> | undefined;
+  /** Undefined if each request has to resolve the field itself. */
+  readonly resolveForSite: SiteResolver | undefined;
   /** Undefined if the field is a plain property. */
   readonly resolve: GraphQLFieldResolver<unknown, unknown> | undefined;
   /** Whether the resolver might read its `info` argument. Few do, and building it costs more than resolving most fields. */
@@ -85,12 +97,19 @@ function planSelection(source: Source, parentType: GraphQLObjectType, sets: read
     const resolve = originalResolverOf(definition);
     const subselections = nodes.flatMap(({ selectionSet }) => selectionSet ?? []);
     const serialize = (value: string) => [index === 0 ? '{"' : ',"', key, '":', value].join('');
+    const shape = planShape(source, definition.type, subselections);
+    const args = constantArguments(definition, nodes[0]!);
+    const [usualValue, usual] = usualOf(shape);
     return {
       key,
       start: serialize(''),
       ifNull: isNonNullType(definition.type) ? undefined : serialize('null'),
       ifFalse: getNullableType(definition.type) === GraphQLBoolean ? serialize('false') : undefined,
-      shape: planShape(source, definition.type, subselections),
+      usual: usual && serialize(usual),
+      usualValue,
+      shape,
+      args,
+      resolveForSite: args && (resolve ? siteResolverOf(resolve) : (row) => row[name]),
       resolve,
       wantsInfo: resolve !== undefined && (resolve.length === 0 || resolve.length > 3),
       definition,
@@ -100,9 +119,39 @@ function planSelection(source: Source, parentType: GraphQLObjectType, sets: read
   });
   const isNode = parentType.getInterfaces().some(({ name }) => name === 'Node');
   // One or two fields are faster to serialize than to look up.
-  const hasTemplates = isNode && fields.length > 2;
-  const layout = hasTemplates ? [parentType.name, ...fields.map(({ key, definition }) => `${key}:${definition.name}`)].join() : undefined;
-  return { fields, layout };
+  return { fields, layout: isNode && fields.length > 2 ? parentType.name + layoutOf(fields) : undefined };
+}
+
+/** Describes everything that a template depends on. */
+function layoutOf(fields: readonly Field[]): string {
+  const inner = (shape: Shape): string =>
+    shape.kind === 'list' ? inner(shape.of) : shape.kind === 'object' ? layoutOf(shape.of.fields) : '';
+  const describe = ({ key, definition, args, shape, resolveForSite }: Field) =>
+    `${key}:${definition.name}${resolveForSite ? JSON.stringify(args) + inner(shape) : ''}`;
+  return `{${fields.map(describe).join()}}`;
+}
+
+export const emptyList = Symbol('empty list');
+const noUsualValue = Symbol('no usual value');
+
+function usualOf({ kind, of, isNullable }: Shape): readonly [value: unknown, json: string] {
+  if (of === GraphQLBoolean) return [false, 'false'];
+  if (of === GraphQLInt) return [0, '0'];
+  if (kind === 'list') return [emptyList, '[]'];
+  return isNullable ? [null, 'null'] : [noUsualValue, ''];
+}
+
+/** All requests share the result, so it must not contain an object that a resolver could change. */
+function constantArguments(definition: GraphQLField<unknown, unknown>, node: FieldNode): Field['args'] {
+  let hasVariable = false;
+  for (const argument of node.arguments ?? []) visit(argument, { Variable: () => void (hasVariable = true) });
+  if (hasVariable) return undefined;
+  try {
+    const args = getArgumentValues(definition, node);
+    return Object.values(args).some((value) => typeof value === 'object' && value !== null) ? undefined : Object.freeze(args);
+  } catch {
+    return undefined;
+  }
 }
 
 function planShape(source: Source, declared: GraphQLOutputType, sets: readonly SelectionSetNode[]): Shape {

@@ -1,3 +1,4 @@
+import { resolveIf } from '../../../gateway/graphql/site-resolver.ts';
 import { type ChannelRow, channelUrl } from '../../model/values/channel.ts';
 import { type Connection, pageRange } from '../../../gateway/connections.ts';
 import { type Payload, toPayload } from '../../model/graphql/payload.ts';
@@ -65,7 +66,11 @@ export const resolvers = {
     channelCreators: (_, __, { services }) => services.settings.current(channelCreators),
   },
   Post: {
-    channel: ({ channel }, _, context) => channel && loadChannel(context, channel.id),
+    channel: resolveIf(
+      (post) => post.channel,
+      ({ channel }, _, context) => loadChannel(context, channel!.id),
+      () => null,
+    ),
   },
   ScheduledPost: {
     channel: ({ details: { channel } }, _, context) => channel && loadChannel(context, channel.id),

@@ -1,3 +1,4 @@
+import { resolveIf } from '../../../gateway/graphql/site-resolver.ts';
 import { toPayload } from '../../model/graphql/payload.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import { getPollResults, voteInPoll } from './service.ts';
@@ -8,6 +9,10 @@ export const resolvers = {
   },
 
   Post: {
-    poll: (post, _, context) => getPollResults(context, post),
+    poll: resolveIf(
+      (post) => post.poll,
+      (post, _, context) => getPollResults(context, post),
+      () => null,
+    ),
   },
 } satisfies Resolvers;

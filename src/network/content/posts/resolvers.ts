@@ -1,4 +1,5 @@
 import type { Connection } from '../../../gateway/connections.ts';
+import { siteResolver } from '../../../gateway/graphql/site-resolver.ts';
 import { extractEntities } from '../../../text/entities.ts';
 import { decodeData } from '../../model/values/data.ts';
 import { toPayload, type Payload } from '../../model/graphql/payload.ts';
@@ -41,7 +42,7 @@ export const resolvers = {
   },
 
   Post: {
-    url: (post, _, context) => postUrl(context, post),
+    url: siteResolver((post, _, context) => postUrl(context, post)),
     createdAt: writtenAt,
     visibility: (post) => (post.channel ? 'CHANNEL' : visibilityOf(post)),
     data: ({ data }) => decodeData(data),

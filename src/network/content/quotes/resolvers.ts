@@ -1,3 +1,4 @@
+import { resolveIf } from '../../../gateway/graphql/site-resolver.ts';
 import { toPayload } from '../../model/graphql/payload.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import { countQuotes, getQuote, listQuotes, revokeHiddenQuotes, revokeQuote } from './service.ts';
@@ -19,7 +20,11 @@ export const resolvers = {
   },
 
   Post: {
-    quote: (post, _, context) => getQuote(context, post),
+    quote: resolveIf(
+      (post) => post.quotedId,
+      (post, _, context) => getQuote(context, post),
+      () => null,
+    ),
     quotes: (post, args, context) => listQuotes(context, post, args),
     quotePolicy: (post) => toEnum(quotePolicyOf(post)),
     viewerCanQuote: (post, _, context) => context.viewerId !== null && canQuote(context, post),

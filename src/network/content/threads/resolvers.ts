@@ -1,3 +1,4 @@
+import { resolveIf } from '../../../gateway/graphql/site-resolver.ts';
 import { toPayload } from '../../model/graphql/payload.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import { isReply } from '../../model/rows/post-row.ts';
@@ -49,7 +50,11 @@ export const resolvers = {
 
   Post: {
     isReply,
-    inReplyTo: ({ inReplyTo }, _, { loaders }) => (inReplyTo === null ? null : loaders.shownPost(inReplyTo)),
+    inReplyTo: resolveIf(
+      (post) => post.inReplyTo,
+      ({ inReplyTo }, _, { loaders }) => loaders.shownPost(inReplyTo!),
+      () => null,
+    ),
     replies: (post, args, context) => listReplies(context, post, args),
     linesAbove: (post, _, context) => listAncestorLines(context, post),
     linesBelow: (post, args, context) => listDescendantLines(context, post, args),

@@ -1,3 +1,4 @@
+import { siteResolver } from '../../../gateway/graphql/site-resolver.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import type { SessionSummary } from '../../../gateway/sessions/sessions.ts';
@@ -57,7 +58,7 @@ export const resolvers = {
     bot: ({ bot }) => bot ?? false,
     data: ({ data }) => decodeData(data),
     createdAt: joinedAt,
-    url: (user, _, { clientInfo }) => profileUrl(clientInfo.publicUrl, user),
+    url: siteResolver((user, _, { clientInfo }) => profileUrl(clientInfo.publicUrl, user)),
   },
 
   UserPayload: {

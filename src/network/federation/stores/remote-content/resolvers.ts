@@ -1,7 +1,9 @@
+import { resolveIf } from '../../../../gateway/graphql/site-resolver.ts';
+import type { Context } from '../../../model/context.ts';
 import type { Resolvers } from '../../../model/graphql/resolvers.ts';
 import { imageUrl } from '../../../instance/media/urls.ts';
 import type { CustomEmoji, RemoteOrigin } from '../../../model/values/remote.ts';
-import { when } from '../../../../platform/maybe-promise.ts';
+import { when, type MaybePromise } from '../../../../platform/maybe-promise.ts';
 import { findFediverseAddress } from './address.ts';
 import { shownPostCounts, shownUserCounts } from './counts.ts';
 import { isSiteFederating } from '../../../instance/members-only/federating.ts';
@@ -13,24 +15,31 @@ declare module '../../../model/graphql/sources.ts' {
   }
 }
 
+function count<Name extends string, Row extends Record<Name, number> & { readonly remote?: unknown }>(
+  name: Name,
+  shownCounts: (context: Context, row: Row) => MaybePromise<Record<Name, number>>,
+) {
+  return resolveIf(
+    (row: Row) => row.remote,
+    (row, _: object, context: Context): MaybePromise<number> => when(shownCounts(context, row), (counts) => counts[name]),
+    (row) => row[name],
+  );
+}
+
 export const resolvers = {
   About: {
     federates: (_, __, { services }) => isSiteFederating(services),
   },
   User: {
     fediverseAddress: (user, _, context) => findFediverseAddress(context, user),
-    followerCount: (user, _, context) =>
-      user.remote ? when(shownUserCounts(context, user), ({ followerCount }) => followerCount) : user.followerCount,
-    followingCount: (user, _, context) =>
-      user.remote ? when(shownUserCounts(context, user), ({ followingCount }) => followingCount) : user.followingCount,
-    postCount: (user, _, context) => (user.remote ? when(shownUserCounts(context, user), ({ postCount }) => postCount) : user.postCount),
+    followerCount: count('followerCount', shownUserCounts),
+    followingCount: count('followingCount', shownUserCounts),
+    postCount: count('postCount', shownUserCounts),
   },
   Post: {
-    likeCount: (post, _, context) => (post.remote ? when(shownPostCounts(context, post), ({ likeCount }) => likeCount) : post.likeCount),
-    repostCount: (post, _, context) =>
-      post.remote ? when(shownPostCounts(context, post), ({ repostCount }) => repostCount) : post.repostCount,
-    replyCount: (post, _, context) =>
-      post.remote ? when(shownPostCounts(context, post), ({ replyCount }) => replyCount) : post.replyCount,
+    likeCount: count('likeCount', shownPostCounts),
+    repostCount: count('repostCount', shownPostCounts),
+    replyCount: count('replyCount', shownPostCounts),
   },
   RemoteOrigin: {
     emojis: ({ emojis = [] }) => emojis,
