@@ -1,7 +1,20 @@
-interface Slot<Value> {
+/** A reference to a cached value, which spares its holder the lookup. */
+export class Slot<Value> {
   readonly value: Value;
   readonly size: number;
-  wasUsed: boolean;
+  wasUsed = false;
+  isCached = true;
+
+  constructor(value: Value, size: number) {
+    this.value = value;
+    this.size = size;
+  }
+
+  /** Counts as a hit. Returns false once the value has been replaced, deleted or evicted. */
+  use(): boolean {
+    this.wasUsed = true;
+    return this.isCached;
+  }
 }
 
 /**
@@ -19,9 +32,11 @@ export class SecondChanceCache<Key, Value> {
 
   get(key: Key): Value | undefined {
     const slot = this.#slots.get(key);
-    if (slot === undefined) return undefined;
-    slot.wasUsed = true;
-    return slot.value;
+    return slot?.use() ? slot.value : undefined;
+  }
+
+  slotOf(key: Key): Slot<Value> | undefined {
+    return this.#slots.get(key);
   }
 
   /** A value that exceeds the size of the cache is not stored. */
@@ -30,18 +45,25 @@ export class SecondChanceCache<Key, Value> {
     if (size > this.#sizeMax) return;
     // Each pass has to skip the map's deleted entries, so it makes room for more than one value.
     if (this.#size + size > this.#sizeMax) this.#shrinkTo(0.98 * this.#sizeMax - size);
-    this.#slots.set(key, { value, size, wasUsed: false });
+    this.#slots.set(key, new Slot(value, size));
     this.#size += size;
   }
 
   delete(key: Key): void {
-    this.#size -= this.#slots.get(key)?.size ?? 0;
+    const slot = this.#slots.get(key);
+    if (slot === undefined) return;
     this.#slots.delete(key);
+    this.#release(slot);
   }
 
   clear(): void {
+    for (const slot of this.#slots.values()) this.#release(slot);
     this.#slots.clear();
-    this.#size = 0;
+  }
+
+  #release(slot: Slot<Value>): void {
+    slot.isCached = false;
+    this.#size -= slot.size;
   }
 
   #shrinkTo(size: number): void {
@@ -49,7 +71,7 @@ export class SecondChanceCache<Key, Value> {
       if (this.#size <= size) return;
       this.#slots.delete(key);
       if (slot.wasUsed) this.#slots.set(key, slot);
-      else this.#size -= slot.size;
+      else this.#release(slot);
       slot.wasUsed = false;
     }
   }

@@ -12,8 +12,7 @@ import { depths } from '../../../../src/network/feeds/timelines/hydration/viewer
 import { cachedRepliesMax } from '../../../../src/network/feeds/timelines/hydration/thread-links.ts';
 import { IndexedHydrationCache } from '../../../../src/network/feeds/timelines/hydration/cache.ts';
 import { loadTimelineIndex } from '../../../../src/network/feeds/timelines/memory/load.ts';
-import { Relations } from '../../../../src/network/feeds/timelines/memory/relations.ts';
-import type { TimelineIndex } from '../../../../src/network/feeds/timelines/memory/timeline-index.ts';
+import { TimelineIndex } from '../../../../src/network/feeds/timelines/memory/timeline-index.ts';
 import { createShutdownStack } from '../../../../src/node/shutdown-stack.ts';
 import { notifySwap } from '../../../../src/projections/runner/checkpoints.ts';
 import { seededRandom } from '../../../../src/platform/random.ts';
@@ -228,7 +227,7 @@ test('a new post by a cached author needs no query for either', async () => {
 
 test('a post is counted once, even if its author was cached after the read model had applied it', async () => {
   const { log, readSide, clock } = system.node;
-  const cache = new IndexedHydrationCache(readSide!.database, log, { relations: new Relations() } as unknown as TimelineIndex, clock);
+  const cache = new IndexedHydrationCache(readSide!.database, log, new TimelineIndex(null, undefined), clock);
   const event = { type: 'PostCreated', postId: newPostId(clock, random), text: 'early' } as const;
   const position = await append(cleo, event);
   await readSide!.caughtUp.waitFor(['network'], position, 5_000);
@@ -242,7 +241,7 @@ test('a like needs no query, and is counted once even if the count was cached af
   await withoutStatements(1);
   const { log, readSide, clock } = system.node;
   const { database } = readSide!;
-  const late = new IndexedHydrationCache(database, log, {} as TimelineIndex, clock);
+  const late = new IndexedHydrationCache(database, log, new TimelineIndex(null, undefined), clock);
   const { row } = (await late.uncheckedPost(target.postId))!;
   await late.viewer(ada);
   const event = { type: 'PostLiked', ...target } as const;

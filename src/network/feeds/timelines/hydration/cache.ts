@@ -7,14 +7,15 @@ import type { Queryable } from '../../../../projections/postgres/database.ts';
 import type { PostId } from '../../../model/values/post-id.ts';
 import type { QuoteState } from '../../../content/quotes/queries.ts';
 import type { FollowOptions } from '../../../graph/follow-options/events.ts';
-import { rowWithCounts, type PostCounts, type PostRow } from '../../../model/rows/post-row.ts';
+import type { PostRow } from '../../../model/rows/post-row.ts';
 import type { UserRow } from '../../../model/rows/user-row.ts';
-import { isDeletionInProgress, type CachedUser } from './queries.ts';
+import { isDeletionInProgress } from './queries.ts';
 import type { CachedPost, CachedViewer, HydrationCache, PostSet } from '../../../model/ports/hydration.ts';
 import { positionToNumber } from '../memory/entry-lists.ts';
 import type { TimelineIndex } from '../memory/timeline-index.ts';
 import { all, when, type MaybePromise } from '../../../../platform/maybe-promise.ts';
 import { AccountDeletions } from './deletions.ts';
+import { ShownPosts } from './shown-posts.ts';
 import { RowCache } from './row-cache.ts';
 import { PageRows } from './page-rows.ts';
 import { noMentions, type ResolvedPost } from '../../../model/rows/resolved-post.ts';
@@ -53,6 +54,7 @@ export class IndexedHydrationCache implements HydrationCache {
   /** Only the Mastodon API and `User.staffRole` read these. */
   readonly #accounts: RowCache<UserId, AccountSummary>;
   readonly #rows: PageRows;
+  readonly #shown: ShownPosts;
   readonly #index: TimelineIndex;
 
   constructor(database: Queryable, { id: logId, namespace }: Pick<EventLog, 'id' | 'namespace'>, index: TimelineIndex, clock: Clock) {
@@ -64,6 +66,7 @@ export class IndexedHydrationCache implements HydrationCache {
     this.#accounts = new RowCache((ids) => readAccounts(database, ids), this.deletions, accountsBytesMax);
     this.#rows = new PageRows(database, logId, index, this.deletions, this.#viewers);
     this.#candidates = new CandidateCache(database, index, this.deletions);
+    this.#shown = new ShownPosts(this.#rows, this.deletions);
     this.#index = index;
   }
 
@@ -90,15 +93,11 @@ export class IndexedHydrationCache implements HydrationCache {
   }
 
   withCounts(row: PostRow): MaybePromise<PostRow | null> {
-    const counts = this.#rows.counts.get(row.id);
-    const author = this.#rows.users.get(row.author.id);
-    if (counts instanceof Promise || author instanceof Promise)
-      return Promise.all([counts, author]).then((both) => mergeCounts(row, ...both));
-    return mergeCounts(row, counts, author);
+    return this.#shown.of(row);
   }
 
   uncheckedPost(id: PostId): MaybePromise<CachedPost | null> {
-    return this.#rows.posts.get(id);
+    return this.#rows.wholePost(id);
   }
 
   /** What a visitor may see depends on the profile of a remote author, and a cached post has the profile of the time when it was read. */
@@ -116,10 +115,9 @@ export class IndexedHydrationCache implements HydrationCache {
     );
   }
 
-  /** A post that someone opens has usually just been on a timeline, so it needs no query. */
   #findPost(viewerId: UserId | null, id: PostId): MaybePromise<ResolvedPost | null> {
-    const entry = this.#rows.posts.peek(id) ? undefined : this.#index.entries.find(id);
-    return entry?.repost === null ? entry : this.postToCheck(viewerId, id);
+    const content = this.#rows.contentOf(id);
+    return content && (viewerId !== null || !content.row.remote) ? content : this.postToCheck(viewerId, id);
   }
 
   postIdAt(author: UserId, position: Position): MaybePromise<PostId | undefined> {
@@ -196,7 +194,7 @@ export class IndexedHydrationCache implements HydrationCache {
     const has = (name: PostSet) => (viewer ? viewer.hasPost(name, post) : false);
     const [liked, reposted, bookmarked, pinned] = [has('liked'), has('reposted'), has('bookmarked'), has('pinned')];
     if (liked === undefined || reposted === undefined || bookmarked === undefined || pinned === undefined) return undefined;
-    return when(this.#rows.counts.get(post.id), (counts) => ({
+    return when(this.#rows.posts.get(post.id), (counts) => ({
       liked,
       reposted,
       bookmarked,
@@ -207,9 +205,9 @@ export class IndexedHydrationCache implements HydrationCache {
   }
 
   relation(viewer: UserId | null, other: UserId, name: keyof Relation): MaybePromise<boolean | undefined> {
-    if (name === 'locked') return when(this.#rows.users.get(other), (cached) => cached?.locked);
-    if (viewer === null) return false;
     const { relations } = this.#index;
+    if (name === 'locked') return relations.everPrivate.has(other) && this.#isLocked(other);
+    if (viewer === null) return false;
     switch (name) {
       case 'follows':
         return relations.follows(viewer, other);
@@ -222,7 +220,7 @@ export class IndexedHydrationCache implements HydrationCache {
       case 'mutes':
         return relations.muted.get(viewer).has(other);
       case 'requested':
-        return this.#hasRequested(viewer, other);
+        return relations.everPrivate.has(other) && this.#hasRequested(viewer, other);
       case 'requestedBy':
         return this.#hasRequested(other, viewer);
     }
@@ -235,6 +233,10 @@ export class IndexedHydrationCache implements HydrationCache {
     return mayHaveOptions ? undefined : { notify: false, hideReposts: false };
   }
 
+  #isLocked(user: UserId): MaybePromise<boolean | undefined> {
+    return when(this.#rows.users.get(user), (cached) => cached?.locked);
+  }
+
   #hasRequested(follower: UserId, followee: UserId): MaybePromise<false | undefined> {
     return when(this.#rows.users.get(followee), (cached) =>
       cached?.hasFollowRequests && !this.#index.relations.follows(follower, followee) ? undefined : false,
@@ -245,8 +247,4 @@ export class IndexedHydrationCache implements HydrationCache {
 async function readAccounts(db: Queryable, ids: readonly UserId[]): Promise<Map<UserId, AccountSummary>> {
   const summaries = await readAccountSummaries(db, { viewer: null, ids });
   return new Map(ids.map((id, index) => [id, summaries[index]!]));
-}
-
-function mergeCounts(row: PostRow, counts: PostCounts | null, author: CachedUser | null): PostRow | null {
-  return counts && author && rowWithCounts(row, counts, author.row);
 }

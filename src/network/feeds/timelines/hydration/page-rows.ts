@@ -4,43 +4,83 @@ import type { Position } from '../../../../events/position.ts';
 import type { Queryable } from '../../../../projections/postgres/database.ts';
 import { isJustWritten, type PostId } from '../../../model/values/post-id.ts';
 import type { PostCreated } from '../../../content/posts/events.ts';
-import { toNewPostRow } from '../../../content/posts/new-row.ts';
-import { readCounts, readPosts, readUsers, type CachedCounts, type CachedUser } from './queries.ts';
+import { readPostStates, readUsers, readWholePosts, type CachedUser, type LivePost } from './queries.ts';
 import type { CachedPost } from '../../../model/ports/hydration.ts';
 import { positionToNumber } from '../memory/entry-lists.ts';
 import type { TimelineIndex } from '../memory/timeline-index.ts';
 import type { AccountDeletions } from './deletions.ts';
 import type { ViewerCache } from './viewers.ts';
 import { RowCache } from './row-cache.ts';
-import { noMentions } from '../../../model/rows/resolved-post.ts';
-import { mentionedHandles } from '../../../content/posts/details.ts';
+import type { ResolvedPost } from '../../../model/rows/resolved-post.ts';
+import { when, type MaybePromise } from '../../../../platform/maybe-promise.ts';
 import { type ChannelRow, isChannelId } from '../../../model/values/channel.ts';
 import { findChannels } from '../../../content/channels/queries.ts';
 
-const noCounts = { quoteCount: 0, replyCount: 0, repostCount: 0, likeCount: 0 };
-const bytesOfCounts = 100;
+const newPost = {
+  quoteCount: 0,
+  isHiddenReply: false,
+  quotedAuthorId: null,
+  content: undefined,
+  replyCount: 0,
+  repostCount: 0,
+  likeCount: 0,
+};
+
+const postsBytesMax = 24 * 1024 ** 2;
+const bytesOfPost = (post: LivePost | null) => 120 + (post?.content ? 2 * JSON.stringify(post.content).length : 0);
 
 /** The cached rows that every page of posts needs, and how events change them. */
 export class PageRows {
-  readonly counts: RowCache<PostId, CachedCounts>;
-  readonly posts: RowCache<PostId, CachedPost>;
+  readonly posts: RowCache<PostId, LivePost>;
   readonly users: RowCache<UserId, CachedUser>;
   readonly channels: RowCache<UserId, ChannelRow>;
   readonly #viewers: ViewerCache;
   readonly #index: TimelineIndex;
 
   constructor(database: Queryable, logId: LogId, index: TimelineIndex, deletions: AccountDeletions, viewers: ViewerCache) {
-    this.counts = new RowCache(
-      (ids) => readCounts(database, ids),
-      deletions,
-      undefined,
-      () => bytesOfCounts,
-    );
-    this.posts = new RowCache((ids) => readPosts(database, logId, ids), deletions);
+    this.posts = new RowCache((ids) => this.#readPosts(database, logId, ids), deletions, postsBytesMax, bytesOfPost);
     this.users = new RowCache((ids) => readUsers(database, ids), deletions);
     this.channels = new RowCache((ids) => findChannels(database, ids), deletions);
     this.#viewers = viewers;
     this.#index = index;
+  }
+
+  /** The post's content, if that needs no query. Most posts that someone asks for have just been on a timeline. */
+  contentOf(id: PostId): ResolvedPost | undefined {
+    return this.posts.peek(id)?.content ?? this.#indexed(id);
+  }
+
+  /** Null if the post does not exist. */
+  wholePost(id: PostId): MaybePromise<CachedPost | null> {
+    return when(this.posts.get(id), (post): MaybePromise<CachedPost | null> => {
+      if (post === null) return null;
+      const content = post.content ?? this.#indexed(id);
+      if (content === undefined) {
+        // The index has evicted the post since.
+        this.posts.invalidate(id);
+        return this.wholePost(id);
+      }
+      return {
+        row: content.row,
+        mentionedIds: content.mentionedIds,
+        isHiddenReply: post.isHiddenReply,
+        quotedAuthorId: post.quotedAuthorId,
+      };
+    });
+  }
+
+  #indexed(id: PostId): ResolvedPost | undefined {
+    const entry = this.#index.entries.find(id);
+    return entry?.repost === null ? entry : undefined;
+  }
+
+  async #readPosts(database: Queryable, logId: LogId, ids: readonly PostId[]): Promise<Map<PostId, LivePost>> {
+    const { indexed, others } = Object.groupBy(ids, (id) => (this.#indexed(id) ? 'indexed' : 'others'));
+    const found = await Promise.all([
+      indexed ? readPostStates(database, indexed) : [],
+      others ? readWholePosts(database, logId, others) : [],
+    ]);
+    return new Map(found.flat());
   }
 
   /** Returns false for an event without a case. */
@@ -49,8 +89,8 @@ export class PageRows {
     // oxlint-disable-next-line typescript/switch-exhaustiveness-check -- a new event is safe without a case
     switch (event.type) {
       case 'PostCreated':
-        if (event.inReplyTo) this.counts.invalidate(event.inReplyTo.postId);
-        if (event.details?.quote) this.counts.invalidate(event.details.quote.postId);
+        if (event.inReplyTo) this.posts.invalidate(event.inReplyTo.postId);
+        if (event.details?.quote) this.posts.invalidate(event.details.quote.postId);
         this.#applyNewPost(event, user, position, time);
         return true;
       case 'PostDeleted':
@@ -82,7 +122,7 @@ export class PageRows {
       case 'RepostUndone':
       case 'PostBookmarked':
       case 'BookmarkRemoved':
-        this.counts.invalidate(event.postId);
+        this.posts.invalidate(event.postId);
         return true;
       case 'UserRegistered':
       case 'RemoteActorChanged':
@@ -125,19 +165,19 @@ export class PageRows {
 
   /** Invalidates the counts of the posts that this post replies to or quotes, for events that do not name them. */
   #invalidateTargetCounts(id: PostId): void {
-    const row = this.#index.entries.find(id)?.row;
-    if (row === undefined) return this.counts.invalidateAll();
-    if (row.inReplyTo) this.counts.invalidate(row.inReplyTo);
-    if (row.quotedId) this.counts.invalidate(row.quotedId);
+    const row = (this.posts.peek(id)?.content ?? this.#index.entries.find(id))?.row;
+    if (row === undefined) return this.posts.invalidateAll();
+    if (row.inReplyTo) this.posts.invalidate(row.inReplyTo);
+    if (row.quotedId) this.posts.invalidate(row.quotedId);
   }
 
   /** Likes are most of all writes, and concern the posts that most pages show. */
   #applyLike(user: UserId, id: PostId, isLiked: boolean, place: number): void {
-    const counts = this.counts.peek(id);
+    const counts = this.posts.peek(id);
     // The log also records repeated likes, which do not count.
     const wasLiked = counts && counts.upTo < place ? this.#viewers.likedBefore(user, id, place) : undefined;
-    if (!counts || wasLiked === undefined) this.counts.invalidate(id);
-    else this.counts.replace(id, { ...counts, likeCount: counts.likeCount + Number(isLiked) - Number(wasLiked) });
+    if (!counts || wasLiked === undefined) this.posts.invalidate(id);
+    else this.posts.replace(id, { ...counts, likeCount: counts.likeCount + Number(isLiked) - Number(wasLiked) });
   }
 
   /** Pages will soon show the new post. If its author is cached, they need no query for it. */
@@ -146,16 +186,13 @@ export class PageRows {
     const [author, place] = [this.users.peek(user), positionToNumber(position)];
     // An import may add a post after its replies.
     if (!author || author.upTo >= place || post.history || !isJustWritten(postId, time)) {
-      this.counts.invalidate(postId);
       this.posts.invalidate(postId);
       return this.users.invalidate(user);
     }
     if (!details?.channel)
-      this.users.replace(user, { ...author, row: { ...author.row, postCount: author.row.postCount + 1 }, upTo: place });
-    this.counts.prime(postId, { place, upTo: place, ...noCounts });
-    // Only the read model can resolve mentions and quotes.
-    if (details?.quote || mentionedHandles(post).length > 0) return this.posts.invalidate(postId);
-    const row = toNewPostRow(post, author.row, position, time);
-    this.posts.prime(postId, { row, mentionedIds: noMentions, isHiddenReply: false, quotedAuthorId: null });
+      this.users.replace(user, { ...author, row: Object.freeze({ ...author.row, postCount: author.row.postCount + 1 }), upTo: place });
+    // Only the read model can resolve a quote.
+    if (details?.quote) this.posts.invalidate(postId);
+    else this.posts.prime(postId, { place, upTo: place, ...newPost });
   }
 }

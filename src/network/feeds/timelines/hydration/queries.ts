@@ -25,41 +25,48 @@ export interface AsOf {
 
 export const checkpointColumn = `(select place::float8 from starling.checkpoints where projection = '${live}') as "upTo"`;
 
-export interface CachedCounts extends PostCounts, AsOf {
+/** All that the cache knows about one post. */
+export interface LivePost extends PostCounts, AsOf, Omit<CachedPost, keyof ResolvedPost> {
   /** Includes quotes that the viewer may not see. */
   readonly quoteCount: number;
   /** The post's position. */
   readonly place: number;
+  /** Undefined if the timeline index had the content. */
+  readonly content: ResolvedPost | undefined;
 }
 
-export async function readCounts(db: Queryable, ids: readonly PostId[]): Promise<Map<PostId, CachedCounts>> {
-  const found = await db.query<PostCountColumns & Omit<CachedCounts, keyof PostCounts> & { id: PostId }>({
+type StateColumns = PostCountColumns & Omit<LivePost, keyof PostCounts | 'content'> & { readonly id: PostId };
+
+const stateColumns = `post.id, post.place::float8, ${checkpointColumn}, quote_count::int as "quoteCount",
+  exists (select from ${live}.hidden_answers where post_id = post.id and hides offset 0) as "isHiddenReply",
+  case when quoted_id is not null then (select quoted_author_id from ${live}.quotes where post_id = post.id) end as "quotedAuthorId"`;
+
+function toLivePost(columns: StateColumns, content?: ResolvedPost): [PostId, LivePost] {
+  const { id, place, upTo, quoteCount, isHiddenReply, quotedAuthorId } = columns;
+  return [id, { place, upTo, quoteCount, isHiddenReply, quotedAuthorId, content, ...postCounts(columns) }];
+}
+
+export async function readPostStates(db: Queryable, ids: readonly PostId[]): Promise<[PostId, LivePost][]> {
+  const found = await db.query<StateColumns>({
     name: 'known-counts',
-    text: `select id, place::float8, ${checkpointColumn}, quote_count::int as "quoteCount", ${postCountColumns}
-      from ${live}.posts post where id = any($1::uuid[])`,
+    text: `select ${stateColumns}, ${postCountColumns} from ${live}.posts post where id = any($1::uuid[])`,
     values: [plainArray(ids)],
   });
-  return new Map(found.map((row) => [row.id, { place: row.place, upTo: row.upTo, quoteCount: row.quoteCount, ...postCounts(row) }]));
+  return found.map((columns) => toLivePost(columns));
 }
 
-export async function readPosts(db: Queryable, logId: LogId, ids: readonly PostId[]): Promise<Map<PostId, CachedPost>> {
-  const found = await db.query<PostColumns & MentionsColumn & Omit<CachedPost, keyof ResolvedPost>>({
+export async function readWholePosts(db: Queryable, logId: LogId, ids: readonly PostId[]): Promise<[PostId, LivePost][]> {
+  const found = await db.query<StateColumns & PostColumns & MentionsColumn>({
     name: 'known-posts',
-    text: `select ${postColumns}, ${mentionsColumn},
-        exists (select from ${live}.hidden_answers where post_id = post.id and hides offset 0) as "isHiddenReply",
-        (select quoted_author_id from ${live}.quotes where post_id = post.id) as "quotedAuthorId"
+    text: `select ${stateColumns}, ${postColumns}, ${mentionsColumn}
       from ${live}.posts post join ${live}.users on users.id = post.author_id where post.id = any($1::uuid[])`,
     values: [plainArray(ids)],
   });
-  return new Map(
-    found.map((columns) => {
-      const { isHiddenReply, quotedAuthorId } = columns;
-      return [columns.post_id, { isHiddenReply, quotedAuthorId, ...resolvedPost(postRow(logId, columns), columns) }];
-    }),
-  );
+  return found.map((columns) => toLivePost(columns, resolvedPost(postRow(logId, columns), columns)));
 }
 
 export interface CachedUser extends AsOf {
+  /** Frozen, so that its JSON is reused. */
   readonly row: UserRow;
   readonly locked: boolean;
   readonly hasFollowRequests: boolean;
@@ -77,7 +84,7 @@ export async function readUsers(db: Queryable, ids: readonly UserId[]): Promise<
   return new Map(
     found.map((columns) => {
       const { locked, asked: hasFollowRequests, upTo } = columns;
-      return [columns.user_id, { row: userRow(columns), locked, hasFollowRequests, upTo }];
+      return [columns.user_id, { row: Object.freeze(userRow(columns)), locked, hasFollowRequests, upTo }];
     }),
   );
 }

@@ -1,5 +1,5 @@
 import { SharedLoader } from '../../../../gateway/shared-loader.ts';
-import { SecondChanceCache } from '../../../../platform/collections/second-chance-cache.ts';
+import { SecondChanceCache, type Slot } from '../../../../platform/collections/second-chance-cache.ts';
 import type { MaybePromise } from '../../../../platform/maybe-promise.ts';
 import type { AccountDeletions } from './deletions.ts';
 import { scaledCacheSize } from '../../../../platform/machine-memory.ts';
@@ -9,6 +9,8 @@ const kindBytesMax = 12 * 1024 ** 2;
 
 /** A row's estimated overhead, in addition to its contents. */
 const bytesPerRow = 200;
+
+export type Link = Pick<Slot<unknown>, 'use'>;
 
 /** A read-through cache. All misses in one turn of the event loop share a query. A missing row is cached as null. */
 export class RowCache<Id extends string, Row extends object> {
@@ -41,6 +43,12 @@ export class RowCache<Id extends string, Row extends object> {
   /** Never queries the database. */
   peek(id: Id): Row | null | undefined {
     return this.#cache.get(id)?.row;
+  }
+
+  /** Tells its holder whether `row` is still cached. Undefined if it is not, or is from an earlier round. */
+  linkTo(id: Id, row: Row): Link | undefined {
+    const slot = this.#cache.slotOf(id);
+    return slot?.value.row === row && slot.value.round === this.#rounds.round ? slot : undefined;
   }
 
   /** Updates a row only if it is cached, and keeps its round. */
