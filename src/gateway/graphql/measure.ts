@@ -66,6 +66,9 @@ interface Size {
 /** Computes a selection's cost: its fields, multiplied by the sizes of the enclosing pages. `memo` caches fragment costs. */
 type Cost = (variables: Variables, memo: Map<Cost, number>) => number;
 
+/** Most fields are leaves, so they are added up once and not for each request. */
+const leafCost: Cost = () => 1;
+
 /** Measures each fragment only once, however often it is spread. */
 class Measurer {
   readonly #schema: GraphQLSchema;
@@ -123,7 +126,9 @@ class Measurer {
       const condition = selection.typeCondition?.name.value;
       return this.#selectionsCost(selection.selectionSet, condition === undefined ? type : this.#schema.getType(condition));
     });
-    return (variables, memo) => costs.reduce((sum, cost) => sum + cost(variables, memo), 0);
+    const others = costs.filter((cost) => cost !== leafCost);
+    const leaves = costs.length - others.length;
+    return (variables, memo) => others.reduce((sum, cost) => sum + cost(variables, memo), leaves);
   }
 
   #fieldCost(node: FieldNode, parent: GraphQLNamedType | undefined): Cost {
@@ -134,7 +139,7 @@ class Measurer {
     if (node.name.value === '__schema' || node.name.value === '__type')
       return (variables, memo) => limits.introspectionComplexity + inner(variables, memo);
     const size = field && listSizeOf(field);
-    if (!size) return (variables, memo) => 1 + inner(variables, memo);
+    if (!size) return node.selectionSet ? (variables, memo) => 1 + inner(variables, memo) : leafCost;
     return (variables, memo) => {
       const itemCost = inner(variables, memo);
       // An item that costs less than a page contains none, so an unusually long list cannot be multiplied any further.

@@ -98,10 +98,10 @@ export class Loaders {
     return this.#minPosition;
   }
 
-  /** Returns a feature's own loader for this request, creating it on first use. */
-  once<Loader>(name: string, create: () => Loader): Loader {
+  /** Returns a feature's own loader for this request, creating it on first use. With `from`, the caller needs no closure. */
+  once<Loader, From = undefined>(name: string, create: (from: From) => Loader, from?: From): Loader {
     this.#loaders ??= new Map();
-    if (!this.#loaders.has(name)) this.#loaders.set(name, create());
+    if (!this.#loaders.has(name)) this.#loaders.set(name, create(from!));
     return this.#loaders.get(name) as Loader;
   }
 

@@ -42,11 +42,14 @@ export class LargeSet<Key> implements SetView<Key> {
   }
 
   get size(): number {
-    return this.#parts.reduce((sum, each) => sum + each.size, 0);
+    let size = 0;
+    for (const each of this.#parts) size += each.size;
+    return size;
   }
 
   has(key: Key): boolean {
-    return this.#parts.some((each) => each.has(key));
+    for (const each of this.#parts) if (each.size > 0 && each.has(key)) return true;
+    return false;
   }
 
   add(key: Key): this {

@@ -70,6 +70,11 @@ export class EntryLists {
 
   /** Returns an entry for the post, which may be a repost. */
   find(id: PostId): Entry | undefined {
+    const oldest = this.#byPost.oldest(hashPostId(id));
+    if (oldest === none) return undefined;
+    // Hashes seldom collide, and the oldest entry of a post is the post itself.
+    const entry = this.#store.get(oldest);
+    if (entry.postId === id) return entry;
     for (const record of this.#recordsOf(id)) return this.#store.get(record);
     return undefined;
   }

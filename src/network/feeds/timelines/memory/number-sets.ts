@@ -39,6 +39,15 @@ export class NumberSets {
     return this.#buffers[Math.floor(address / numbersPerBuffer)]!.subarray(begin, begin + size);
   }
 
+  /** Unlike `of`, this allocates nothing. */
+  has(user: number, item: number): boolean {
+    const address = this.#addresses.get(user);
+    const buffer = this.#buffers[Math.floor(address / numbersPerBuffer)]!;
+    const begin = address % numbersPerBuffer;
+    for (let at = begin + this.#sizes.get(user) - 1; at >= begin; at -= 1) if (buffer[at] === item) return true;
+    return false;
+  }
+
   /** Allocates a user's first set, for the caller to fill. */
   create(user: number, size: number): Int32Array {
     this.#addresses.set(user, this.#allocate(size));
