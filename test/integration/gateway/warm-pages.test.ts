@@ -5,6 +5,7 @@ import { threadQuery } from '../../../web/site/content/threads/operations.genera
 import { notificationsQuery } from '../../../web/site/feeds/notifications/operations.generated.ts';
 import { homeQuery } from '../../../web/site/feeds/timelines/operations.generated.ts';
 import { appendedSite, type AppendedSite, type Member, type PostRef } from '../../support/appended-site.ts';
+import { directWrites } from '../../support/direct-writes.ts';
 import { gql } from '../../support/graphql-client.ts';
 import { recordStatements, statementsOfEveryRound } from '../../support/statements.ts';
 import { eventually } from '../../support/wait-for.ts';
@@ -12,6 +13,10 @@ import { startWholeSystem, type WholeSystem } from '../../support/whole-system.t
 
 // Names every statement that the website's home page, thread page and notifications need once the gateway has shown them before. If a new
 // field makes a test fail, serve it from the hydration cache. The tests add to one site, so their order matters.
+
+interface Shown {
+  readonly channel: { readonly viewerRole: string } | null;
+}
 
 let system: WholeSystem;
 let site: AppendedSite;
@@ -21,7 +26,7 @@ let root: PostRef, reply: PostRef;
 
 const send = (document: string, variables: object = {}) => gql(system.urls[0], document, variables, ada.token);
 const openHome = async () => (await send(homeQuery, { first: 20 })).page;
-const nodesOfHome = async (): Promise<any[]> => (await openHome()).grouped.map(({ node }: any) => node);
+const nodesOfHome = async (): Promise<Shown[]> => (await openHome()).grouped.map(({ node }: { node: Shown }) => node);
 const openNotifications = () => send(notificationsQuery, { first: 20, exceptGroups: [] });
 const statementsOfHome = () => statementsOfEveryRound(system, openHome);
 
@@ -121,6 +126,20 @@ test('a post by an account that has yet to approve the viewer needs one statemen
   expect(await statementsOfThread(root)).toEqual(['relations']);
   await site.append(ada.id, { type: 'UserUnfollowed', followeeId: cleo });
   expect(await statementsOfThread(root)).toEqual([]);
+});
+
+test('a thread in an open channel needs one more statement for the role of a viewer who has not joined', async () => {
+  const id = await site.createChannel('Others', 'OPEN');
+  await site.join(ben, id);
+  const post = await site.post(ben, { details: { channel: { id, open: true } } });
+  expect(await statementsOfThread(post)).toEqual(['channel-memberships', 'unread-in-threads']);
+});
+
+test('remote posts need two statements, for what their authors forbid and for their servers’ counts', async () => {
+  const writes = directWrites(system.node);
+  await writes.addRemoteUser('erin');
+  await writes.post('erin@remote.example', { inReplyTo: reply });
+  expect(await statementsOfThread(reply)).toEqual(['forbidden-interactions', 'remote-counts']);
 });
 
 test('polls need one statement for their votes', async () => {
