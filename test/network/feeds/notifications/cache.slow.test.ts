@@ -95,6 +95,32 @@ test('the likes, posts, replies and follows of others invalidate only the users 
   expect(await statementsFor(ben)).toContain('notifications desc');
 });
 
+test('following a stranger moves their notifications into the list', async () => {
+  const [ann, ben] = (await joinAndCompare(2)) as [Member, Member];
+  await ann.act('changePrivacy', 'strangersApart: true');
+  await ben.act('follow', `handle: "${ann.handle}"`);
+  for (const [mutation, unread] of [
+    ['follow', 1],
+    ['unfollow', 0],
+  ] as const) {
+    await ann.act(mutation, `handle: "${ben.handle}"`);
+    expect((await ask(cached, ann)).unread).toBe(unread);
+  }
+});
+
+test('reading a channel up to a post reads the notification of that post', async () => {
+  const [ann, ben] = (await joinAndCompare(2)) as [Member, Member];
+  const { id } = (await ben.ask('mutation { createChannel(input: { name: "News", access: OPEN }) { channel { id } } }')).createChannel
+    .channel;
+  await ann.act('joinChannel', `id: "${id}"`);
+  await ann.act('setChannelOptions', `id: "${id}" notify: true`);
+  await ben.post('news', { channel: id });
+  expect((await compare([ann], 'the post'))[0].unread).toBe(1);
+  const [{ cursor }] = (await ann.ask(`{ channel(id: "${id}") { posts { edges { cursor } } } }`)).channel.posts.edges;
+  await ann.ask(`mutation { markChannelRead(input: { id: "${id}", upTo: "${cursor}" }) { __typename } }`);
+  await eventually(async () => (await ask(cached, ann)).unread === 0, 'the notification is read');
+});
+
 test('a notification appears when the filter that hid it expires', async () => {
   const [ann, ben] = [await join(), await join()];
   const filter = 'title: "Soon over" action: HIDE contexts: [NOTIFICATIONS] seconds: 3600 keywords: [{ keyword: "spoiler" }]';
