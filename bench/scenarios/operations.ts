@@ -1,7 +1,9 @@
 import { join } from 'node:path';
 import { nodeOptions } from '../../src/operations/cluster/node-options.ts';
 import { startChild } from '../calls.ts';
+import { cpuSecondsOf } from '../cpu.ts';
 import { spreadOf, type Result } from '../harness.ts';
+import { untilIdle } from '../measure/server.ts';
 import type { OperationCalls } from '../operations-process.ts';
 import type { Timing } from '../operations/client.ts';
 import { checkCoverage, operations, slowOnPurpose, untimed } from '../operations/coverage.ts';
@@ -56,6 +58,8 @@ async function compareSites(testbed: Testbed): Promise<Comparison[]> {
   try {
     testbed.progress('operations: filling the sites');
     await Promise.all(sites.map(({ name, child }) => child.call('fill', { folder: join(testbed.folder, name), size: sizes[name] })));
+    // A node that has just started loads its timelines, and runs its periodic jobs.
+    await untilIdle(sites.map(({ child }) => ({ cpuSeconds: () => cpuSecondsOf(child.pid) })));
     // The writes come last, because they add to the small site.
     for (const part of ['reads', 'writes'] as const)
       for (let round = 1; round <= sizes.rounds; round++) {
