@@ -38,7 +38,7 @@ const answer = {
 // `FollowerRemoved` for its members, `UserBlocked` for bans, `PostPinned`, and those that suspend and delete an account.
 export const channelEvents = {
   /** The first event of a channel's stream. A private channel is locked in the same commit. */
-  ChannelCreated: defineEvent('ChannelCreated', { generation: 6, fields: rules, affects: ['cache', 'timelines'], ifUndone: 'harmless' }),
+  ChannelCreated: defineEvent('ChannelCreated', { generation: 6, fields: rules, affects: ['cache'], ifUndone: 'harmless' }),
   ChannelRulesChanged: defineEvent('ChannelRulesChanged', {
     generation: 6,
     fields: rules,

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { directWrites } from '../../../support/direct-writes.ts';
 import type { Member } from '../../../support/moderated-site.ts';
+import { statementsOfEveryRound } from '../../../support/statements.ts';
 import { userClient } from '../../../support/user-client.ts';
 import { textsOf, useClubSite } from '../../content/channels/club-site.ts';
 
@@ -43,6 +44,14 @@ test('a profile shows each viewer the posts in the channels that they can read n
     await closed.setRole(user, 'NONE');
     expect(await profileOf(ann, user)).toEqual(withOpen);
   }
+});
+
+test('the profile of a user who has written in no channel needs no statement', async () => {
+  const { ann, ben, post } = await openClub('OPEN');
+  await post(ann, 'Open');
+  await ben.post('Public');
+  const read = async () => expect(await profileOf(ben, ann)).toEqual(['Public']);
+  expect((await statementsOfEveryRound(site.system, read)).filter((name) => name.startsWith('user-'))).toEqual([]);
 });
 
 test('mutes and limits hide them from everyone but the managers, as on the page of the channel', async () => {

@@ -153,6 +153,7 @@ export class IndexUpdater {
       const post = posts[at];
       if (event.type === 'PostEdited') index.edit(event, enriched.time, post);
       if (event.type === 'PostCreated') enriched.hasFollowersToNotify = index.relations.mayHaveFollowersToNotify(event, user);
+      if (event.type === 'PostCreated' && event.details?.channel) index.addChannelAuthor(user);
       if (event.type === 'PostDeleted') enriched.deleted = index.entries.find(event.postId);
       if (posted === undefined) index.apply(event, user, position);
       if (posted === undefined || post === undefined) continue;

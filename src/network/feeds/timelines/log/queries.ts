@@ -62,9 +62,9 @@ export async function findRestoredEntries(db: Queryable, logId: LogId, ids: read
   const [found] = await db.query<{ read_at: string | null; entries: RestoredEntry[] | null }>({
     text: `select (select place from starling.checkpoints where projection = '${live}') as read_at, json_agg(entry) as entries
       from ${live}.posts post cross join lateral (
-        select coalesce(post.channel_id, post.author_id) as "ownerId", post.place, not unlisted as "isPublic", history as "isHistory",
+        select coalesce(post.channel_id, post.author_id) as "ownerId", post.author_id as "authorId", post.place, not unlisted as "isPublic", history as "isHistory",
           case when remote is not null then created_at end as "fetchedAt"
-        union all select user_id, place, false, false, null from ${live}.reposts where post_id = post.id and in_timelines) entry
+        union all select user_id, post.author_id, place, false, false, null from ${live}.reposts where post_id = post.id and in_timelines) entry
       where post.id = any($1::uuid[])`,
     values: [plainArray(ids)],
   });

@@ -8,7 +8,7 @@ import { bytesPerEntryMin, entriesPerOwnerMax } from './entry-lists.ts';
 import { findCheckpoint } from '../../../../projections/runner/checkpoints.ts';
 import { live } from '../../../model/sql/live-schema.ts';
 import { mentionsColumn, noMentions, type MentionsColumn } from '../../../model/rows/resolved-post.ts';
-import { isAuthorsHistory, isChannelsHistory } from '../../../visibility/timelines-sql.ts';
+import { isAuthorsHistory, isChannelsHistory, isInAuthorsChannels } from '../../../visibility/timelines-sql.ts';
 import type { FollowOption } from '../../../graph/follow-options/events.ts';
 
 /** Small enough that processing one fetch barely delays requests. */
@@ -41,9 +41,9 @@ export async function loadTimelineIndex(
 ): Promise<TimelineIndex> {
   const checkpoint = await findCheckpoint(db, live);
   const index = new TimelineIndex(positionOrNull(log.id, checkpoint?.place ?? null), checkpoint?.generation);
-  index.hasChannels = (await db.query({ text: `select from ${live}.channels limit 1` })).length > 0;
   await loadRelations(db, index, rowsOf);
   await loadHistoryOwners(db, index, rowsOf);
+  await loadChannelAuthors(db, index, rowsOf);
   await loadEntries(db, log.id, index, index.memoryLimit(bytesMax, postsBytesMax), rowsOf);
   return index;
 }
@@ -55,6 +55,11 @@ async function loadHistoryOwners(db: Queryable, index: TimelineIndex, rowsOf: Ta
     union all select id, ${Number.MAX_SAFE_INTEGER} from ${live}.users where host is not null and remote_profile like '%"group":true%'`;
   for await (const rows of fetchBatches<{ id: UserId; newest: number | null }>(db, text))
     for (const { id, newest } of rows) index.addHistory(id, newest ?? undefined);
+}
+
+async function loadChannelAuthors(db: Queryable, index: TimelineIndex, rowsOf: TableSource): Promise<void> {
+  const selects = Object.values(isInAuthorsChannels).map((part) => `select author_id as id from ${rowsOf('posts')} where ${part}`);
+  for await (const rows of fetchBatches<{ id: UserId }>(db, selects.join(' union '))) for (const { id } of rows) index.addChannelAuthor(id);
 }
 
 async function loadRelations(db: Queryable, { relations }: TimelineIndex, rowsOf: TableSource): Promise<void> {

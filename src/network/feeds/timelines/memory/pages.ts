@@ -73,8 +73,7 @@ export function profilePage(
 ): IndexedPage | undefined {
   // PostgreSQL has indexes for these filters, whereas memory would have to decode every post.
   if (onlyMedia || tags?.length) return undefined;
-  // The index lists a post in a channel only under that channel.
-  if (includesChannels && index.hasChannels) return undefined;
+  if (includesChannels && index.channelAuthors.has(index.relations.numberOf(user))) return undefined;
   const view = index.relations.viewer(viewer);
   const isWanted = ({ row, repost }: Entry) =>
     repost === null ? replies === true || row.inReplyTo === null || (replies === 'to-self' && row.parentAuthorId === user) : reposts;

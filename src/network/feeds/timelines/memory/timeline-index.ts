@@ -1,6 +1,7 @@
 import type { DomainEvent } from '../../../../events/event-types.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import { comparePositions, type Position } from '../../../../events/position.ts';
+import { isChannelId } from '../../../model/values/channel.ts';
 import type { PostRow } from '../../../model/rows/post-row.ts';
 import type { UserRow } from '../../../model/rows/user-row.ts';
 import { rowAfterEdit, type PostEdited } from '../../../content/edits/events.ts';
@@ -29,8 +30,8 @@ export class TimelineIndex {
   readonly publicEntries = new EntryLists(this.#store);
   /** Imported history is not kept in memory, so PostgreSQL serves the later pages of these profiles and channels. */
   readonly ownersWithHistory = new Set<UserId>();
-  /** Whether the site has ever had a channel. */
-  hasChannels = false;
+  /** The numbers of the users who have written in a channel. The index lists such a post only under its channel. */
+  readonly channelAuthors = new Set<number>();
   readonly fetchedDates = new FetchedDates(this.relations);
   /** The generation of the tables that it was loaded from. A replay starts a new one. */
   readonly generation: string | undefined;
@@ -106,8 +107,6 @@ export class TimelineIndex {
       this.entries.removeReposts(event.postId, this.relations.numberOf(user));
     } else if (event.type === 'ProfileChanged') {
       this.#authors.change(this.relations.numberOf(user), profileChanges(event));
-    } else if (event.type === 'ChannelCreated') {
-      this.hasChannels = true;
     } else if (event.type === 'JoinDateSet') {
       this.#authors.change(this.relations.numberOf(user), { createdAt: event.joinedAt });
     } else if (event.type === 'RemoteActorChanged') {
@@ -119,10 +118,15 @@ export class TimelineIndex {
   }
 
   /** The lists grow only at their ends, so PostgreSQL serves the pages that reach back to a restored entry. */
-  restore({ ownerId, place, isPublic, isHistory, fetchedAt }: RestoredEntry): void {
+  restore({ ownerId, authorId, place, isPublic, isHistory, fetchedAt }: RestoredEntry): void {
+    if (isChannelId(ownerId)) this.addChannelAuthor(authorId);
     if (isHistory) return this.addHistory(ownerId, fetchedAt ?? undefined);
     this.entries.markMissing(this.relations.numberOf(ownerId), place);
     if (isPublic) this.publicEntries.markMissing(publicOwner, place);
+  }
+
+  addChannelAuthor(user: UserId): void {
+    this.channelAuthors.add(this.relations.numberOf(user));
   }
 
   /** `fetchedUpTo` is undefined for imported history. */
@@ -168,6 +172,7 @@ export class TimelineIndex {
 /** A restored post, or one of its reposts. */
 export interface RestoredEntry {
   readonly ownerId: UserId;
+  readonly authorId: UserId;
   readonly place: number;
   readonly isPublic: boolean;
   readonly isHistory: boolean;
