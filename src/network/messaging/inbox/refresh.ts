@@ -6,7 +6,7 @@ import { plainArray } from '../../../projections/postgres/database.ts';
 import type { AfterBatchHook } from '../../../projections/tables/create-projection.ts';
 import { inSchema } from '../../../projections/tables/table-sql.ts';
 import type { ByEvent, EventContext } from '../../../projections/tables/table.ts';
-import { loadSql, refreshSql } from './rows-sql.ts';
+import { everyMember, loadSql, refreshSql } from './rows-sql.ts';
 import { accountChanges, domainChanges, relationChanges, settingChanges } from './tables.ts';
 
 type Cause = { readonly user_id: string; readonly subject: string };
@@ -37,6 +37,10 @@ const sharedConversations = `with recursive shared (user_id, subject, id, is_fou
     where (next.sender, next.user_id) = (shared.subject, shared.user_id))
   select user_id, id from shared where is_found`;
 
+/** The user's conversations that a blocked domain can affect. */
+const withRemoteMembers = `select user_id, id from schema.conversations mine where user_id in (select user_id from ${causes})
+  and exists (select from unnest(${everyMember}) person (id) where (select host from schema.users where users.id = person.id) is not null offset 0)`;
+
 const ofMessage = ({ messageId }: { readonly messageId: string }, { user }: EventContext) => [{ user_id: user, subject: messageId }];
 
 const scopes: Readonly<Record<string, Scope>> = {
@@ -53,7 +57,7 @@ const scopes: Readonly<Record<string, Scope>> = {
   },
   domains: {
     causes: domainChanges,
-    sql: refreshSql(`select user_id, id from schema.conversations where user_id in (select user_id from ${causes})`),
+    sql: refreshSql(withRemoteMembers),
   },
   settings: { causes: settingChanges, sql: refreshSql(`select user_id, subject as id from ${causes}`) },
 };

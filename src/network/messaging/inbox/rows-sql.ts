@@ -26,6 +26,10 @@ const seek = (table: string, key: string, values: string, comparison = '>=', ord
 const seekDelivery = (comparison: string, order: string): string =>
   seek('deliveries', 'sender, user_id, conversation', 'person.id, mine.user_id, mine.id', comparison, order, 'not is_quiet');
 
+/** An array of the past and present members of `mine`. */
+export const everyMember = `mine.people::uuid[] || array(
+  select distinct user_id from schema.group_members where conversation = mine.id and user_id <> all(mine.people::uuid[]))`;
+
 /** Recomputes the rows whose `user_id` and `id` the query `keys` returns. */
 export function refreshSql(keys: string): string {
   const values = (row: string) => Object.keys(inbox.columns).map((column) => row + column);
@@ -68,9 +72,9 @@ function selectMembers({ conversations, find, written, blocksDomain, isLocal }: 
       written.latest is not null and (person.id = mine.user_id
         or coalesce(absence.place, block.place, mute.place) is null and (limitation.place is null or follow.place is not null)
           and not ${blocksDomain}) as is_accepted,
-      case when written.latest is not null then greatest(written.latest, follow.place, relation.place, account.place) end as changed
-    from ${conversations} mine cross join unnest(mine.people::uuid[] || array(
-      select distinct user_id from schema.group_members where conversation = mine.id and user_id <> all(mine.people::uuid[]))) person (id)
+      case when written.latest is not null then greatest(written.latest, follow.place, relation.place, account.place,
+        case when domains.place is null then null when (${isLocal}) is not true then domains.place end) end as changed
+    from ${conversations} mine cross join unnest(${everyMember}) person (id)
     left join lateral ${written} written on true
     left join lateral ${find('follows', 'follower, followee', pair)} follow on true
     left join lateral ${find('blocks', 'blocker, blocked', pair)} block on true
@@ -78,7 +82,8 @@ function selectMembers({ conversations, find, written, blocksDomain, isLocal }: 
     left join lateral ${find('absences', 'user_id', 'person.id')} absence on true
     left join lateral ${find('limitations', 'user_id', 'person.id')} limitation on true
     left join lateral ${find('inbox_changes', 'user_id, subject', pair)} relation on true
-    left join lateral ${find('inbox_changes', 'user_id, subject', 'person.id, person.id')} account on true`;
+    left join lateral ${find('inbox_changes', 'user_id, subject', 'person.id, person.id')} account on true
+    left join lateral ${find('inbox_changes', 'user_id, subject', `mine.user_id, '${domainsSubject}'::uuid`)} domains on true`;
 }
 
 function insertSql(access: Access): string {
@@ -90,7 +95,7 @@ function insertSql(access: Access): string {
       case when not (is_request or muted) then last_received end,
       case when not (is_request or muted) then first_received end,
       case when is_listed and is_request then accepted_senders[1] end,
-      case when is_listed and not muted and mine.place = last_received then greatest(mine.changed, setting.place, domains.place, removal.place) end
+      case when is_listed and not muted and mine.place = last_received then greatest(mine.changed, setting.place, removal.place) end
     from (
       select user_id, id, max(changed) as changed, max(latest) filter (where is_own) as own,
         max(latest) filter (where is_accepted) as place, min(earliest) filter (where is_accepted) as first_place,
@@ -104,7 +109,6 @@ function insertSql(access: Access): string {
     left join lateral ${find('accepted_conversations', 'user_id, conversation', key)} acceptance on true
     left join lateral ${find('sent_messages', 'id', 'archive.message_id')} marker on true
     left join lateral ${find('inbox_changes', 'user_id, subject', key)} setting on true
-    left join lateral ${find('inbox_changes', 'user_id, subject', `mine.user_id, '${domainsSubject}'::uuid`)} domains on true
     left join lateral ${removal} removal on true
     cross join lateral (select mute.place is not null as muted, is_from_strangers and acceptance.place is null as is_request,
       ${isListed('mine.place', 'marker.place', 'mute.place is not null')} as is_listed) flags`;

@@ -7,6 +7,7 @@ import { live } from '../../../../src/network/model/sql/live-schema.ts';
 import type { Handle } from '../../../../src/platform/handle.ts';
 import { createWriter, postIdOf, type Writer } from '../../../integration/projections/writer.ts';
 import { measureDatabaseCost, type DatabaseCost } from '../../../support/database-cost.ts';
+import { directWrites } from '../../../support/direct-writes.ts';
 import { appAt } from '../../../support/mastodon-app.ts';
 import { signUp, type UserClient } from '../../../support/user-client.ts';
 import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
@@ -56,6 +57,32 @@ test('reads and writes cost about the same with 200 and 2,000 conversations', as
       expect
         .soft(large[unit], `${unit} of ${name}: ${JSON.stringify(large.details[0]?.scans)}`)
         .toBeLessThanOrEqual(2 * Math.max(small.get(name)![unit], unit === 'statements' ? 1 : 20));
+  }
+});
+
+test('blocking a domain recomputes only the conversations that have a remote member', async () => {
+  const { addRemoteUser, send } = directWrites(system.node);
+  const owner = owners.find(({ handle }) => handle === 'strangers')!;
+  await addRemoteUser('far');
+  await send('far@remote.example', {
+    type: 'SendMessage',
+    standing: 'answered',
+    messageId: newMessageId(),
+    to: [idOf(owner.handle)],
+    text: 'hello',
+  });
+  const countListed = async () =>
+    (
+      await sql(
+        `select from ${live}.inbox where user_id = $1 and $2 = any(accepted_senders)`,
+        idOf(owner.handle),
+        idOf('far@remote.example'),
+      )
+    ).length;
+  for (const [type, listed] of Object.entries({ BlockDomain: 0, UnblockDomain: 1 })) {
+    const { buffers } = await measureDatabaseCost(system, () => send(owner.handle, { type, domain: 'remote.example' }));
+    expect(await countListed(), type).toBe(listed);
+    expect(buffers / 2_000, `buffers per conversation of ${type}`).toBeLessThan(15);
   }
 });
 
