@@ -42,6 +42,7 @@ export async function countChannelCases(db: Queryable, viewer: UserId): Promise<
 /** Oldest first. */
 export function readChannelReports(db: Queryable, channel: UserId, viewer: UserId): Promise<Report[]> {
   return db.query({
+    name: 'channel-reports',
     text: `select ${reportColumns} where ${isReviewable('$1', '$2')} order by place limit $3`,
     values: [channel, viewer, limits.reportsPerDecisionMax],
   });
@@ -50,6 +51,7 @@ export function readChannelReports(db: Queryable, channel: UserId, viewer: UserI
 /** A moderator could report a channel with a second account, so only those count who have been its members or were invited. */
 export async function hasIndependentReport(db: Queryable, channel: UserId, viewer: UserId): Promise<boolean> {
   const found = await db.query({
+    name: 'has-independent-report',
     text: `select from ${live}.reports where ${isReviewable('$1', '$2')} and reporter_id <> $2 and not ${isInactive('reports.reporter_id')}
       and (exists (select from ${live}.acceptances where (followee, follower) = ($1, reporter_id))
         or exists (select from ${live}.channel_notifications where (recipient, channel_id, kind) = (reporter_id, $1, 'CHANNEL_INVITATION'))) limit 1`,
@@ -60,12 +62,13 @@ export async function hasIndependentReport(db: Queryable, channel: UserId, viewe
 
 export function readChannelProfiles(sources: EvidenceServices, channel: UserId, viewer: UserId): Promise<ReportedProfile[]> {
   const moments = `select place from ${live}.reports where ${isReviewable('$1', '$3')} order by place limit ${limits.reportsPerDecisionMax}`;
-  return readProfiles(sources, moments, [channel, limits.pageSizeDefault, viewer]);
+  return readProfiles(sources, 'reported-channel-profiles', moments, [channel, limits.pageSizeDefault, viewer]);
 }
 
 /** `members` is a query for `user_id` and `since`. */
-function readAccounts(db: Queryable, members: string, values: readonly unknown[]): Promise<ModeratedAccount[]> {
+function readAccounts(db: Queryable, name: string, members: string, values: readonly unknown[]): Promise<ModeratedAccount[]> {
   return db.query({
+    name,
     text: `select account.* from (${members}) member,
       lateral (select ${moderatedAccountColumns} from ${live}.users where id = member.user_id offset 0) account order by since`,
     values,
@@ -74,7 +77,7 @@ function readAccounts(db: Queryable, members: string, values: readonly unknown[]
 
 /** Longest-serving first. It includes suspended and deleted accounts. */
 export function readManagers(db: Queryable, channel: UserId): Promise<ModeratedAccount[]> {
-  return readAccounts(db, `select user_id, place as since from ${live}.channel_managers where channel_id = $1`, [channel]);
+  return readAccounts(db, 'case-managers', `select user_id, place as since from ${live}.channel_managers where channel_id = $1`, [channel]);
 }
 
 /** Those who stopped managing the channel after its oldest open report, in the order in which they stopped. */
@@ -83,14 +86,14 @@ export function readFormerManagers(db: Queryable, channel: UserId, viewer: UserI
       and ended > (select place from ${live}.reports where ${isReviewable('$1', '$2')} order by place limit 1)
       and not exists (select from ${live}.channel_managers present where (present.channel_id, present.user_id) = ($1, past.user_id))
     group by user_id order by since limit ${limits.channelManagersMax}`;
-  return readAccounts(db, former, [channel, viewer]);
+  return readAccounts(db, 'case-former-managers', former, [channel, viewer]);
 }
 
 /** The active members who joined first. */
 export function readCandidates(db: Queryable, channel: UserId): Promise<ModeratedAccount[]> {
   const earliest = `select follower as user_id, place as since from ${live}.follows
     where followee = $1 and ${isInactive('follows.follower')} is not true order by place limit ${limits.pageSizeDefault}`;
-  return readAccounts(db, earliest, [channel]);
+  return readAccounts(db, 'case-candidates', earliest, [channel]);
 }
 
 /** Whether someone else suspended the channel, and that concerns the user. */

@@ -25,7 +25,7 @@ export async function readReportedProfiles(
 ): Promise<ReportedProfile[]> {
   const moments = `select place from ${live}.reports
     where user_id = $1 and post_id is null and (place < $3) is not false and (closed_place is null or closed_place >= $3)`;
-  return readProfiles(sources, moments, [user, count, place]);
+  return readProfiles(sources, 'reported-profiles', moments, [user, count, place]);
 }
 
 /** The versions of a profile that the entry of a decision is about, oldest first. There are none once its hold has ended. */
@@ -36,12 +36,18 @@ export function readDecidedProfiles(
 ): Promise<ReportedProfile[]> {
   const moments = `select subject.place from ${live}.mod_record entry, lateral (${subjectsOfDecision}) subject
     where entry.place = $3 and subject.post_id is null and ${isContestable('$4::float8')}`;
-  return readProfiles(sources, moments, [userId, limits.pageSizeDefault, id, now]);
+  return readProfiles(sources, 'decided-profiles', moments, [userId, limits.pageSizeDefault, id, now]);
 }
 
 /** `moments` is a query for log positions. `values` begin with the user and the maximum number of versions. */
-export async function readProfiles(sources: EvidenceServices, moments: string, values: readonly unknown[]): Promise<ReportedProfile[]> {
+export async function readProfiles(
+  sources: EvidenceServices,
+  name: string,
+  moments: string,
+  values: readonly unknown[],
+): Promise<ReportedProfile[]> {
   const versions = await sources.database.query<{ places: string[] }>({
+    name,
     text: `select array(select place from ${live}.users where id = $1) || array(
         select max(change.place) from ${live}.profile_changes change
         where change.user_id = $1 and change.place < moment.place group by field order by 1) as places

@@ -1,3 +1,4 @@
+import { hash } from 'node:crypto';
 import { limits } from '../../../config/limits.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
@@ -23,10 +24,14 @@ const subject = 'coalesce(reports.user_id, entry.user_id)';
 
 const concerns = (viewer: string) => isConcerned(viewer, subject, 'entry.place');
 
-/** Newest first. `where` can refer to `entry` and `subject`. `viewer` is a parameter, which entries about channels need. */
+/**
+ * Newest first. `where` can refer to `entry` and `subject`, and must not contain values. `viewer` is a parameter, which entries about
+ * channels need. A page of cases sends this several times for each, and planning it costs more than running it, so it is prepared.
+ */
 function read(db: Queryable, where: string, values: readonly unknown[], count: number, viewer?: '$1'): Promise<RecordEntry[]> {
   const concernsViewer = viewer ? `(users.id is null and ${concerns(viewer)})` : 'false';
   return db.query({
+    name: `record ${hash('sha1', `${viewer} ${where}`, 'base64url')}`,
     text: `select entry.place as id, at::float8, kind, ${subject} as "userId", coalesce(users.handle, '') as handle,
         ${isDeleted(subject)} as "userDeleted", (select handle from ${live}.users where id = manager_id) as manager,
         ${concernsViewer} as "concernsViewer", ${viewer ? `${concernsViewer} and not ${isManaging(viewer, subject)}` : 'false'} as "isFormerManager",
@@ -38,8 +43,8 @@ function read(db: Queryable, where: string, values: readonly unknown[], count: n
         ${isInEffect} as "isInEffect"
       from ${live}.mod_record entry left join ${live}.reports on reports.id = report_id
         left join ${live}.users on users.id = ${subject}
-      where (users.id is not null or ${isChannel(subject)}) and ${where} order by entry.place desc limit ${count}`,
-    values,
+      where (users.id is not null or ${isChannel(subject)}) and ${where} order by entry.place desc limit $${values.length + 1}`,
+    values: [...values, count],
   });
 }
 
@@ -138,8 +143,8 @@ export async function readOpenAppeals(
   { includeChannels }: ChannelChoice,
 ): Promise<RecordEntry[]> {
   const isLeftOut = includeChannels === false ? isChannel('appeal.user_id') : `$1 = any(${managersOfAppeal})`;
-  const oldest = `select place from ${live}.open_appeals appeal where user_id <> $1 and not ${isLeftOut} order by place limit ${count}`;
-  return (await read(db, `entry.place = any(array(${oldest}))`, [viewer], count)).toReversed();
+  const oldest = `select place from ${live}.open_appeals appeal where user_id <> $1 and not ${isLeftOut} order by place limit $2`;
+  return (await read(db, `entry.place = any(array(${oldest}))`, [viewer, count], count)).toReversed();
 }
 
 /** The user's open appeals, newest first. */

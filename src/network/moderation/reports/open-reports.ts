@@ -29,6 +29,7 @@ export const isOpenInCase = (userId: string, postId: string): string =>
 /** Oldest first. */
 export function readOpenReports(db: Queryable, { userId, postId }: Case, count: number = limits.reportsPerDecisionMax): Promise<Report[]> {
   return db.query({
+    name: 'open-reports',
     text: `select ${reportColumns} where ${isOpenInCase('$1', '$2')} order by place limit $3`,
     values: [userId, postId, count],
   });
@@ -37,6 +38,7 @@ export function readOpenReports(db: Queryable, { userId, postId }: Case, count: 
 /** The other reports about the same account, newest first. */
 export function readOtherReports(db: Queryable, { userId, postId }: Case): Promise<Report[]> {
   return db.query({
+    name: 'other-reports',
     text: `select ${reportColumns} where user_id = $1 and (post_id is distinct from $2 or closed_at is not null) order by place desc limit $3`,
     values: [userId, postId, limits.pageSizeDefault],
   });

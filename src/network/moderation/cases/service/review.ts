@@ -59,7 +59,8 @@ export async function listCaseAppeals(context: Context, { userId }: Case): Promi
 
 export async function getCasePost(context: Context, subject: Case): Promise<Evidence | undefined> {
   await requireReviewer(context);
-  return findCaseEvidence(context, subject);
+  // The ancestors and the quote need it too.
+  return context.loaders.once(`evidence ${subject.userId} ${subject.postId}`, () => findCaseEvidence(context, subject));
 }
 
 export async function listCaseAncestors(context: Context, subject: Case): Promise<Evidence[]> {
