@@ -6,7 +6,9 @@ import { readUserLists } from '../../src/network/graph/relationships/user-lists.
 import { searchPosts } from '../../src/network/feeds/search/queries.ts';
 import { searchHashtags } from '../../src/network/feeds/search/search-hashtags.ts';
 import { searchUsers } from '../../src/network/feeds/search/search-users.ts';
-import { readDescendants } from '../../src/network/content/threads/queries.ts';
+import { findPosts } from '../../src/network/content/posts/queries.ts';
+import { readVisibleDescendantIds } from '../../src/network/content/threads/descendants.ts';
+import type { PostId } from '../../src/network/model/values/post-id.ts';
 import { readHashtagTimeline } from '../../src/network/feeds/timelines/hashtags.ts';
 import { findCredentials, findUserByHandle } from '../../src/network/identity/accounts/queries.ts';
 import { findRunsById, readRuns, readTotals } from '../../src/projections/statistics/queries.ts';
@@ -25,7 +27,10 @@ export function createQueries(database: Database, logId: LogId) {
     hashtagTimeline: (viewer: UserId | null, tag: string, range: PageRange) =>
       readHashtagTimeline(database, logId, viewer, { anyOf: [tag] }, range),
     likedPosts: readReactedPosts.bind(null, database, logId, 'likes'),
-    thread: readDescendants.bind(null, database, logId),
+    async thread(viewer: UserId | null, post: PostId, count: number) {
+      const lookups = (await readVisibleDescendantIds(database, { viewer, post, count })).map((id) => ({ id, viewer }));
+      return (await findPosts(database, logId, lookups)).filter((row) => row !== null);
+    },
     searchPosts: searchPosts.bind(null, database, logId),
     searchUsers: searchUsers.bind(null, database, logId),
     searchHashtags: searchHashtags.bind(null, database, logId),

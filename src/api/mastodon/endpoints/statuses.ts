@@ -59,6 +59,7 @@ async function thread(call: Call) {
   const { context } = call;
   const post = await requirePost(call);
   setAsyncRefreshHeader(call, await context.services.fediverse?.backfillThread(context, post));
+  await context.services.hydration.attachCache(context.loaders);
   const [ancestorsMax, descendantsMax] = context.viewerId ? threadMax.loggedIn : threadMax.loggedOut;
   const parts = await Promise.all([listAncestors(context, post, ancestorsMax), listDescendants(context, post, descendantsMax)]);
   const [ancestors, descendants] = await Promise.all(parts.map((rows) => Promise.all(rows.map((row) => toThreadStatus(row, context)))));

@@ -10,7 +10,6 @@ import { passesFeedRules, isMeantFor, canReadChannel, canViewPost } from '../../
 import { live } from '../../model/sql/live-schema.ts';
 import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
 import { threadOf } from './rules.ts';
-import { readVisibleDescendantIds } from './descendants.ts';
 
 const isShown = `${passesFeedRules('$1::uuid')} and ${isMeantFor('$1::uuid')}`;
 
@@ -39,17 +38,6 @@ export async function readAncestors(
 /** Imported and remote replies can form a cycle. Each ancestor is kept where it is nearest to the post. */
 function withoutCycle(ancestors: readonly { readonly id: PostId }[], post: PostId): PostId[] {
   return [...new Set(ancestors.map(({ id }) => id).toReversed())].filter((id) => id !== post).toReversed();
-}
-
-/** Returns the descendants of a post, depth first and oldest first. Replies below a deleted or hidden post are omitted. */
-export async function readDescendants(
-  db: Queryable,
-  logId: LogId,
-  viewer: UserId | null,
-  post: PostId,
-  count: number,
-): Promise<readonly PostRow[]> {
-  return findPosts(db, logId, viewer, await readVisibleDescendantIds(db, { viewer, post, count }));
 }
 
 /** Returns the ids of up to `count` ancestors, including deleted ones, ending with the parent. */

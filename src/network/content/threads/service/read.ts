@@ -10,9 +10,9 @@ import { parsePostId, type PostId } from '../../../model/values/post-id.ts';
 import type { PostRow } from '../../../model/rows/post-row.ts';
 import type { UserRow } from '../../../model/rows/user-row.ts';
 import { loadAddressees, findOtherParticipants } from '../addressees.ts';
-import { readDescendantIds } from '../descendants.ts';
+import { readDescendantIds, readVisibleDescendantIds } from '../descendants.ts';
 import { loadParticipation } from '../participation.ts';
-import { readAncestors, readAncestorIds, readDescendants } from '../queries.ts';
+import { readAncestors, readAncestorIds } from '../queries.ts';
 import { loadLine } from '../lines.ts';
 import type { ThreadLine } from '../../../model/rows/thread-line.ts';
 import { loadThreadState, type ThreadState } from '../state.ts';
@@ -32,7 +32,9 @@ export async function listDescendants(context: Context, post: PostRow, count: nu
   if (needsBackfill(context, post)) await services.fediverse?.backfillThread(context, post);
   // Most posts have no replies.
   if ((await loaders.cache?.withCounts(post))?.replyCount === 0) return [];
-  return readDescendants(services.database, services.logId, viewerId, post.id, count);
+  const ids = await readVisibleDescendantIds(services.database, { viewer: viewerId, post: post.id, count });
+  // A post may have been deleted since its id was read.
+  return (await all(ids.map((id) => loaders.shownPost(id)))).filter((row) => row !== null);
 }
 
 export async function listAncestorLines(context: Context, { id, inReplyTo }: PostRow): Promise<ThreadLine[]> {
