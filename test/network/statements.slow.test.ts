@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { createPostMutation } from '../../web/site/model/operations.generated.ts';
 import { likeMutation } from '../../web/site/content/reactions/operations.generated.ts';
 import { notificationsQuery } from '../../web/site/feeds/notifications/operations.generated.ts';
 import { homeQuery } from '../../web/site/feeds/timelines/operations.generated.ts';
@@ -68,20 +69,20 @@ test('the first home page of a visit looks up the session and the viewer’s row
   expect(used).toHaveLength(rounds);
 });
 
-test('a like checks the post, and its response needs no statement', async () => {
+test('a like of a cached post needs no statement for its checks or its response', async () => {
   const { id } = (await openHome(readers[0]!)).page.edges[0].node;
   const statements = await statementsOf(async (reader, round) => {
     const { result } = await send(likeMutation, { input: { id } }, reader);
     expect(result.post).toEqual({ id, likeCount: round + 1, viewerLikes: true });
   });
   const writes = ['add likes', 'add notifications', 'add uncounted', 'refresh popular posts'].map((name) => `network ${name}`);
-  expect(statements).toEqual(['posts', ...transaction(...writes), ...otherProjections].toSorted());
+  expect(statements).toEqual([...transaction(...writes), ...otherProjections].toSorted());
 });
 
 test('the check of a post reads only that post, although scanning a small table looks cheap to the planner', async () => {
   await system.node.readSide!.database.query({ text: 'analyze' });
   const { id } = (await openHome(readers[0]!)).page.edges[0].node;
-  const { details } = await measureDatabaseCost(system, () => send(likeMutation, { input: { id } }, ada));
+  const { details } = await measureDatabaseCost(system, () => send(createPostMutation, { input: { text: 'Hi', inReplyTo: id } }, ada));
   expect(details.find(({ text }) => text.includes('wanted.number'))!.scans).toMatchObject({ posts_pkey: 1 });
 });
 

@@ -14,6 +14,7 @@ import type { PostRow } from '../../model/rows/post-row.ts';
 import type { UserRow } from '../../model/rows/user-row.ts';
 import type { ViewerReactions } from '../../model/rows/viewer-state.ts';
 import type { PostActionInput } from '../posts/input.ts';
+import { getPost } from '../posts/service/read.ts';
 import type { PostResult } from '../posts/result.ts';
 import type { ReactionType } from './commands.ts';
 import { readReactedPosts, findRepostPosition, findRepostTimes } from './queries.ts';
@@ -84,7 +85,8 @@ export function getRepostTime({ loaders, services }: Context, reposter: UserId, 
 
 async function react(context: Context, type: ReactionType, { id, commandId }: PostActionInput): Promise<PostResult> {
   viewerOf(context);
-  const post = await findPost(id, context);
+  // A reaction can overtake a deletion or a block either way, so the cache may let it pass. Only PostgreSQL refuses one.
+  const post = (await getPost(context, { id })) ?? (await findPost(id, context));
   if (post === undefined) return fail('post-not-found', 'id');
   if (type === 'Repost' && post.restrictedTo) return failToShare(post, 'id');
   const interaction = type === 'Repost' ? 'repost' : type === 'LikePost' && 'like';
