@@ -4,7 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { nodeOptions } from '../src/operations/cluster/node-options.ts';
 import type { ArrivalPlan } from './arrival-load.ts';
 import { startChild, type Child } from './calls.ts';
-import { cpuSecondsOf } from './cpu.ts';
+import { cpuSecondsOf, postgresCpuSecondsOf } from './cpu.ts';
 import type { Input } from './input.ts';
 import type { LoadCalls } from './load-process.ts';
 import type { LoadPlan, LoadResult } from './load.ts';
@@ -100,6 +100,7 @@ export function createTestbed(options: {
           throw cause;
         })),
         cpuSeconds: () => cpuSecondsOf(child.pid),
+        databaseCpuSeconds: () => postgresCpuSecondsOf(child.pid),
         caughtUp: () => child.call('caughtUp', undefined),
         async settle() {
           await system.caughtUp();

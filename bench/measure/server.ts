@@ -7,6 +7,8 @@ import type { statementCalls } from './statements.ts';
 export interface Server {
   /** The CPU time that it has used so far. */
   cpuSeconds(): number;
+  /** PostgreSQL's part of that. */
+  databaseCpuSeconds?(): number;
   /** Resolves when it has finished the work that follows its responses, such as projections. */
   caughtUp?(): Promise<void>;
 }

@@ -31,6 +31,8 @@ export interface Schedule {
 
 export type Sample<Done extends Work = Work> = Done & {
   cpuSeconds: number;
+  /** PostgreSQL's part of the CPU time, during the round itself. */
+  readonly databaseCpuSeconds?: number;
   /** Another side's server was working during the round. */
   readonly isDisturbed?: boolean;
 };
@@ -43,6 +45,7 @@ export interface Measurement<Done extends Work = Work> {
 
 export const rateOf = ({ operations, seconds }: Work): number => operations / seconds;
 export const cpuMicrosOf = ({ operations, cpuSeconds }: Sample): number => (Math.max(cpuSeconds, tickSeconds) * 1e6) / operations;
+export const databaseCpuMicrosOf = (sample: Sample): number => cpuMicrosOf({ ...sample, cpuSeconds: sample.databaseCpuSeconds! });
 
 /** The share of one core that the other servers may use during a round. Idle servers still run timers. */
 const backgroundShareMax = 0.1;
@@ -103,13 +106,20 @@ async function runRound<Done extends Work>(
   const usedBy = (server: Server) => server.cpuSeconds() - before.get(server)!;
   const others = servers.filter((server) => server !== side.server);
 
+  const databaseBefore = side.server.databaseCpuSeconds?.();
   const work = await side.run(forMs);
   const background = others.reduce((sum, server) => sum + usedBy(server), 0);
   const seconds = work.seconds + (await catchUp(side.server));
   await untilIdle(servers, idleWithinMs);
 
   for (const [server, sample] of latest) if (server !== side.server) sample.cpuSeconds += usedBy(server);
-  return { ...work, seconds, cpuSeconds: usedBy(side.server), isDisturbed: background > work.seconds * backgroundShareMax + tickSeconds };
+  return {
+    ...work,
+    seconds,
+    cpuSeconds: usedBy(side.server),
+    ...(databaseBefore !== undefined && { databaseCpuSeconds: side.server.databaseCpuSeconds!() - databaseBefore }),
+    isDisturbed: background > work.seconds * backgroundShareMax + tickSeconds,
+  };
 }
 
 /**

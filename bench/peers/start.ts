@@ -2,7 +2,7 @@ import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { nodeOptions } from '../../src/operations/cluster/node-options.ts';
 import { startChild, type Child } from '../calls.ts';
-import { cpuSecondsOf } from '../cpu.ts';
+import { cpuSecondsOf, postgresCpuSecondsOf } from '../cpu.ts';
 import type { CountingServer, HttpServer } from '../measure/server.ts';
 import type { UserSession, Testbed } from '../testbed.ts';
 import type { PeerCalls, PeerName } from './peer-process.ts';
@@ -40,7 +40,12 @@ export class PeerGroup {
     await mkdir(directory, { recursive: true });
     const child: Child<PeerCalls> = startChild(new URL('peer-process.ts', import.meta.url), { nodeOptions });
     this.#children.push(child);
-    return { call: child.call, port: await serve(child, directory), cpuSeconds: () => cpuSecondsOf(child.pid) };
+    return {
+      call: child.call,
+      port: await serve(child, directory),
+      cpuSeconds: () => cpuSecondsOf(child.pid),
+      databaseCpuSeconds: () => postgresCpuSecondsOf(child.pid),
+    };
   }
 
   async stop(): Promise<void> {

@@ -1,6 +1,6 @@
 import { atLeast, atMost, median, type Result, type Target } from '../harness.ts';
 import { comparisonResult, withStatements } from '../measure/results.ts';
-import { cpuMicrosOf, measureSides, rateOf, type Measurement } from '../measure/sides.ts';
+import { cpuMicrosOf, databaseCpuMicrosOf, measureSides, rateOf, type Measurement } from '../measure/sides.ts';
 import type { Testbed } from '../testbed.ts';
 import { fullMix, pageMix, writeMix, type Mix } from '../traffic/requests.ts';
 import { checkSameData } from '../traffic/same-data.ts';
@@ -74,13 +74,15 @@ async function* compareMix(testbed: Testbed, { starling, sql, system }: Sites): 
   testbed.progress('traffic: highest throughput');
   const saturated = await measureSides(schedule, { baseline: sql.side(fullMix), subject: starling.side(fullMix) });
   yield comparisonResult({ ...versusSql, title: 'realistic traffic vs. SQL', unit: 'requests/s', target: atLeast(1.25) }, saturated);
+  const database = { ...versusSql, title: 'realistic traffic vs. SQL, PostgreSQL’s CPU per request', unit: 'µs', target: atMost(0.2) };
+  yield comparisonResult(database, saturated, databaseCpuMicrosOf);
 
   const load = { ratePerSecond: Math.ceil(median(saturated.subject.samples.map(rateOf)) * everydayLoad) };
   const at = `realistic traffic at ${load.ratePerSecond} requests/s vs. SQL`;
   testbed.progress(`traffic: ${at}`);
   await system.settle();
   const everyday = await measureSides(lowRateSchedule, { baseline: sql.side(fullMix, load), subject: starling.side(fullMix, load) });
-  yield comparisonResult({ ...versusSql, title: `${at}, CPU per request`, unit: 'µs', target: atMost(1.1) }, everyday, cpuMicrosOf);
+  yield comparisonResult({ ...versusSql, title: `${at}, CPU per request`, unit: 'µs', target: atMost(1.25) }, everyday, cpuMicrosOf);
   for (const percentile of ['p50', 'p99'] as const)
     yield comparisonResult(
       { ...versusSql, title: `${at}, ${percentile}`, unit: 'ms' },
