@@ -121,11 +121,12 @@ test('a thread with a deleted reply needs one statement, to look for a removal',
   expect(await statementsOfThread(first)).toEqual(['removals']);
 });
 
-test('a post by an account that has yet to approve the viewer needs one statement', async () => {
+test('the page of a post by an account that has yet to approve the viewer needs one statement', async () => {
+  const own = await site.post(cleo);
   await site.append(ada.id, { type: 'UserFollowed', followeeId: cleo });
-  expect(await statementsOfThread(root)).toEqual(['relations']);
+  expect(await statementsOfThread(own)).toEqual(['relations']);
   await site.append(ada.id, { type: 'UserUnfollowed', followeeId: cleo });
-  expect(await statementsOfThread(root)).toEqual([]);
+  expect(await statementsOfThread(own)).toEqual([]);
 });
 
 test('a thread in an open channel needs one more statement for the role of a viewer who has not joined', async () => {

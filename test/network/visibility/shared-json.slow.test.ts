@@ -30,7 +30,7 @@ const operations = sized(240, { soak: 2_000 });
 const operationsPerCheck = 8;
 
 const withFields = (document: string, post: string, user: string) =>
-  document.replace('fragment Post on Post{', `$&${post} `).replace('fragment User on User{', `$&${user} `);
+  document.replace('fragment Post on Post{', `$&${post} `).replace('fragment Author on User{', `$&${user} `);
 const withMoreFields = (document: string) =>
   withFields(
     document,

@@ -1,6 +1,6 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../base/operation.ts';
-import { mediaFragment, postContentFragment, postFragment, profileFragment, type Post, type Profile, userFragment } from '../model/fragments.generated.ts';
+import { authorFragment, mediaFragment, postContentFragment, postFragment, profileFragment, type Post, type Profile, userFragment } from '../model/fragments.generated.ts';
 
 export type Joining = 'APPROVAL' | 'CLOSED' | 'INVITED' | 'OPEN';
 
@@ -11,7 +11,7 @@ export type ProfileQuery = {
   } | null;
 };
 export const profileQuery = (
-  "query($handle:String!){user(handle:$handle){...Profile viewerFollowOptions{notify hideReposts}pins:pinnedPosts{...Post}}}" + profileFragment + postFragment + userFragment + postContentFragment + mediaFragment
+  "query($handle:String!){user(handle:$handle){...Profile viewerFollowOptions{notify hideReposts}pins:pinnedPosts{...Post}}}" + profileFragment + postFragment + userFragment + postContentFragment + authorFragment + mediaFragment
 ) as Operation<ProfileQuery, { readonly handle: string }>;
 
 export type WelcomeRegistrationQuery = { readonly about: { readonly joining: Joining } };

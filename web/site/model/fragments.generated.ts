@@ -20,8 +20,7 @@ export type QuoteState = 'REVOKED' | 'SHOWN' | 'UNAVAILABLE';
 
 export type Role = 'MODERATOR' | 'OPERATOR';
 
-export type User = {
-  readonly id: string;
+export type Author = {
   readonly handle: string;
   readonly name: string;
   readonly avatar: { readonly previewUrl: string } | null;
@@ -29,13 +28,14 @@ export type User = {
     readonly url: string;
     readonly emojis: ReadonlyArray<{ readonly shortcode: string; readonly staticUrl: string }>;
   } | null;
-  readonly locked: boolean;
-  readonly viewerRequested: boolean;
   readonly viewerFollows: boolean;
   readonly viewerBlocks: boolean;
   readonly viewerMutes: boolean;
 };
-export const userFragment = "fragment User on User{id handle name avatar{previewUrl}remote{url emojis{shortcode staticUrl}}locked viewerRequested viewerFollows viewerBlocks viewerMutes}";
+export const authorFragment = "fragment Author on User{handle name avatar{previewUrl}remote{url emojis{shortcode staticUrl}}viewerFollows viewerBlocks viewerMutes}";
+
+export type User = Author & { readonly id: string; readonly locked: boolean; readonly viewerRequested: boolean };
+export const userFragment = "fragment User on User{id ...Author locked viewerRequested}";
 
 export type RemoteOrigin = {
   readonly url: string;
@@ -176,9 +176,9 @@ export type Post = PostContent & {
     readonly access: ChannelAccess;
     readonly viewerRole: ChannelRole;
   } | null;
-  readonly author: User;
+  readonly author: Author;
 };
-export const postFragment = "fragment Post on Post{id url createdAt visibility isReply ...PostContent replyCount repostCount likeCount viewerLikes viewerReposted viewerBookmarked inReplyTo{id url author{handle name}}channel{id name access viewerRole}author{...User}}";
+export const postFragment = "fragment Post on Post{id url createdAt visibility isReply ...PostContent replyCount repostCount likeCount viewerLikes viewerReposted viewerBookmarked inReplyTo{id url author{handle name}}channel{id name access viewerRole}author{...Author}}";
 
 export type PageInfo = {
   readonly hasNextPage: boolean;

@@ -1,6 +1,6 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../base/operation.ts';
-import { mediaFragment, postContentFragment, postFragment, profileFragment, type Post, type Profile, userFragment } from './fragments.generated.ts';
+import { authorFragment, mediaFragment, postContentFragment, postFragment, profileFragment, type Post, type Profile, userFragment } from './fragments.generated.ts';
 
 export type CreatePostInput = {
   readonly channel?: string | null;
@@ -54,7 +54,7 @@ export const userErrorFragment = "fragment UserError on UserError{code message m
 
 export type ViewerQuery = { readonly viewer: Profile | null; readonly unreadNotifications: number };
 export const viewerQuery = (
-  "{viewer{...Profile}unreadNotifications(groupThreads:true)}" + profileFragment + userFragment
+  "{viewer{...Profile}unreadNotifications(groupThreads:true)}" + profileFragment + userFragment + authorFragment
 ) as Operation<ViewerQuery, Record<string, never>>;
 
 export type UnreadNotificationsQuery = { readonly unreadNotifications: number };
@@ -73,12 +73,12 @@ export const unreadConversationsQuery = (
 
 export type PostQuery = { readonly post: Post | null };
 export const postQuery = (
-  "query($id:ID!){post(id:$id){...Post}}" + postFragment + postContentFragment + userFragment + mediaFragment
+  "query($id:ID!){post(id:$id){...Post}}" + postFragment + postContentFragment + authorFragment + mediaFragment
 ) as Operation<PostQuery, { readonly id: string }>;
 
 export type CreatePostMutation = {
   readonly result: { readonly post: Post | null; readonly userErrors: ReadonlyArray<UserError> };
 };
 export const createPostMutation = (
-  "mutation($input:CreatePostInput!){result:createPost(input:$input){post{...Post}userErrors{...UserError}}}" + postFragment + userErrorFragment + postContentFragment + userFragment + mediaFragment
+  "mutation($input:CreatePostInput!){result:createPost(input:$input){post{...Post}userErrors{...UserError}}}" + postFragment + userErrorFragment + postContentFragment + authorFragment + mediaFragment
 ) as Operation<CreatePostMutation, { readonly input: CreatePostInput }>;

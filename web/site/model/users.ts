@@ -1,7 +1,7 @@
 import { signal, type Signal } from '@preact/signals';
-import type { Relationship, Profile, User } from './fragments.generated.ts';
+import type { Author, Relationship, Profile } from './fragments.generated.ts';
 
-export type CachedUser = User & Partial<Profile & Relationship>;
+export type CachedUser = Author & Partial<Profile & Relationship>;
 
 /** Each user is stored once, by handle, so a change appears everywhere. */
 const users = new Map<string, Signal<CachedUser | null>>();
@@ -29,7 +29,7 @@ export function isMutedOrBlocked(handle: string): boolean {
 }
 
 /** Every follow of a remote user is a request until their server accepts it. */
-export const needsFollowRequest = ({ locked, remote, viewerFollows }: User): boolean => (locked || Boolean(remote)) && !viewerFollows;
+export const needsFollowRequest = ({ locked, remote, viewerFollows }: CachedUser): boolean => (locked || Boolean(remote)) && !viewerFollows;
 
 export function clearUsers(): void {
   users.clear();

@@ -1,12 +1,12 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
-import { listedUserFragment, type ListedUser, type User, userFragment } from '../../model/fragments.generated.ts';
+import { authorFragment, listedUserFragment, type ListedUser, type User, userFragment } from '../../model/fragments.generated.ts';
 
 export type FollowedRecipientsQuery = {
   readonly viewer: { readonly following: { readonly edges: ReadonlyArray<{ readonly node: User }> } } | null;
 };
 export const followedRecipientsQuery = (
-  "{viewer{following(first:6){edges{node{...User}}}}}" + userFragment
+  "{viewer{following(first:6){edges{node{...User}}}}}" + userFragment + authorFragment
 ) as Operation<FollowedRecipientsQuery, Record<string, never>>;
 
 export type SearchRecipientsQuery = {
@@ -17,5 +17,5 @@ export type SearchRecipientsQuery = {
   };
 };
 export const searchRecipientsQuery = (
-  "query($text:String!){search(text:$text type:USERS first:6){edges{node{__typename ...ListedUser}}}}" + listedUserFragment + userFragment
+  "query($text:String!){search(text:$text type:USERS first:6){edges{node{__typename ...ListedUser}}}}" + listedUserFragment + userFragment + authorFragment
 ) as Operation<SearchRecipientsQuery, { readonly text: string }>;

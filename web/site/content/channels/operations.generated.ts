@@ -1,6 +1,6 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
-import { listedUserFragment, mediaFragment, pageInfoFragment, postContentFragment, postFragment, type PageInfo, type Post, type UserPage, userFragment, userPageFragment } from '../../model/fragments.generated.ts';
+import { authorFragment, listedUserFragment, mediaFragment, pageInfoFragment, postContentFragment, postFragment, type PageInfo, type Post, type UserPage, userFragment, userPageFragment } from '../../model/fragments.generated.ts';
 import { type UserError, userErrorFragment } from '../../model/operations.generated.ts';
 
 export type ChannelAccess = 'APPROVAL' | 'INVITATION' | 'OPEN';
@@ -100,7 +100,7 @@ export const channelResultFragment = "fragment ChannelResult on ChannelPayload{c
 
 export type ChannelQuery = { readonly channel: Channel | null };
 export const channelQuery = (
-  "query($id:ID!){channel(id:$id){...Channel}}" + channelFragment + listedChannelFragment + postFragment + postContentFragment + userFragment + mediaFragment
+  "query($id:ID!){channel(id:$id){...Channel}}" + channelFragment + listedChannelFragment + postFragment + postContentFragment + authorFragment + mediaFragment
 ) as Operation<ChannelQuery, { readonly id: string }>;
 
 export type ChannelsQuery = {
@@ -133,7 +133,7 @@ export const channelManagersQuery = (
 
 export type ChannelMembersQuery = { readonly parent: { readonly page: UserPage } | null };
 export const channelMembersQuery = (
-  "query($id:ID!$role:ChannelRole!$first:Int$after:String$atLeast:Position){parent:channel(id:$id atLeast:$atLeast){page:members(role:$role first:$first after:$after){...UserPage}}}" + userPageFragment + listedUserFragment + pageInfoFragment + userFragment
+  "query($id:ID!$role:ChannelRole!$first:Int$after:String$atLeast:Position){parent:channel(id:$id atLeast:$atLeast){page:members(role:$role first:$first after:$after){...UserPage}}}" + userPageFragment + listedUserFragment + pageInfoFragment + userFragment + authorFragment
 ) as Operation<ChannelMembersQuery, {
   readonly id: string;
   readonly role: ChannelRole;
@@ -144,47 +144,47 @@ export const channelMembersQuery = (
 
 export type CreateChannelMutation = { readonly result: ChannelResult };
 export const createChannelMutation = (
-  "mutation($input:CreateChannelInput!){result:createChannel(input:$input){...ChannelResult}}" + channelResultFragment + channelFragment + userErrorFragment + listedChannelFragment + postFragment + postContentFragment + userFragment + mediaFragment
+  "mutation($input:CreateChannelInput!){result:createChannel(input:$input){...ChannelResult}}" + channelResultFragment + channelFragment + userErrorFragment + listedChannelFragment + postFragment + postContentFragment + authorFragment + mediaFragment
 ) as Operation<CreateChannelMutation, { readonly input: CreateChannelInput }>;
 
 export type UpdateChannelMutation = { readonly result: ChannelResult };
 export const updateChannelMutation = (
-  "mutation($input:UpdateChannelInput!){result:updateChannel(input:$input){...ChannelResult}}" + channelResultFragment + channelFragment + userErrorFragment + listedChannelFragment + postFragment + postContentFragment + userFragment + mediaFragment
+  "mutation($input:UpdateChannelInput!){result:updateChannel(input:$input){...ChannelResult}}" + channelResultFragment + channelFragment + userErrorFragment + listedChannelFragment + postFragment + postContentFragment + authorFragment + mediaFragment
 ) as Operation<UpdateChannelMutation, { readonly input: UpdateChannelInput }>;
 
 export type DeleteChannelMutation = { readonly result: ChannelResult };
 export const deleteChannelMutation = (
-  "mutation($input:ChannelInput!){result:deleteChannel(input:$input){...ChannelResult}}" + channelResultFragment + channelFragment + userErrorFragment + listedChannelFragment + postFragment + postContentFragment + userFragment + mediaFragment
+  "mutation($input:ChannelInput!){result:deleteChannel(input:$input){...ChannelResult}}" + channelResultFragment + channelFragment + userErrorFragment + listedChannelFragment + postFragment + postContentFragment + authorFragment + mediaFragment
 ) as Operation<DeleteChannelMutation, { readonly input: ChannelInput }>;
 
 export type JoinChannelMutation = { readonly result: ChannelResult };
 export const joinChannelMutation = (
-  "mutation($input:ChannelInput!){result:joinChannel(input:$input){...ChannelResult}}" + channelResultFragment + channelFragment + userErrorFragment + listedChannelFragment + postFragment + postContentFragment + userFragment + mediaFragment
+  "mutation($input:ChannelInput!){result:joinChannel(input:$input){...ChannelResult}}" + channelResultFragment + channelFragment + userErrorFragment + listedChannelFragment + postFragment + postContentFragment + authorFragment + mediaFragment
 ) as Operation<JoinChannelMutation, { readonly input: ChannelInput }>;
 
 export type LeaveChannelMutation = { readonly result: ChannelResult };
 export const leaveChannelMutation = (
-  "mutation($input:ChannelInput!){result:leaveChannel(input:$input){...ChannelResult}}" + channelResultFragment + channelFragment + userErrorFragment + listedChannelFragment + postFragment + postContentFragment + userFragment + mediaFragment
+  "mutation($input:ChannelInput!){result:leaveChannel(input:$input){...ChannelResult}}" + channelResultFragment + channelFragment + userErrorFragment + listedChannelFragment + postFragment + postContentFragment + authorFragment + mediaFragment
 ) as Operation<LeaveChannelMutation, { readonly input: ChannelInput }>;
 
 export type SetChannelRoleMutation = { readonly result: ChannelResult };
 export const setChannelRoleMutation = (
-  "mutation($input:SetChannelRoleInput!){result:setChannelRole(input:$input){...ChannelResult}}" + channelResultFragment + channelFragment + userErrorFragment + listedChannelFragment + postFragment + postContentFragment + userFragment + mediaFragment
+  "mutation($input:SetChannelRoleInput!){result:setChannelRole(input:$input){...ChannelResult}}" + channelResultFragment + channelFragment + userErrorFragment + listedChannelFragment + postFragment + postContentFragment + authorFragment + mediaFragment
 ) as Operation<SetChannelRoleMutation, { readonly input: SetChannelRoleInput }>;
 
 export type TransferChannelMutation = { readonly result: ChannelResult };
 export const transferChannelMutation = (
-  "mutation($input:TransferChannelInput!){result:transferChannel(input:$input){...ChannelResult}}" + channelResultFragment + channelFragment + userErrorFragment + listedChannelFragment + postFragment + postContentFragment + userFragment + mediaFragment
+  "mutation($input:TransferChannelInput!){result:transferChannel(input:$input){...ChannelResult}}" + channelResultFragment + channelFragment + userErrorFragment + listedChannelFragment + postFragment + postContentFragment + authorFragment + mediaFragment
 ) as Operation<TransferChannelMutation, { readonly input: TransferChannelInput }>;
 
 export type SetChannelOptionsMutation = { readonly result: ChannelResult };
 export const setChannelOptionsMutation = (
-  "mutation($input:SetChannelOptionsInput!){result:setChannelOptions(input:$input){...ChannelResult}}" + channelResultFragment + channelFragment + userErrorFragment + listedChannelFragment + postFragment + postContentFragment + userFragment + mediaFragment
+  "mutation($input:SetChannelOptionsInput!){result:setChannelOptions(input:$input){...ChannelResult}}" + channelResultFragment + channelFragment + userErrorFragment + listedChannelFragment + postFragment + postContentFragment + authorFragment + mediaFragment
 ) as Operation<SetChannelOptionsMutation, { readonly input: SetChannelOptionsInput }>;
 
 export type PinChannelPostMutation = { readonly result: ChannelResult };
 export const pinChannelPostMutation = (
-  "mutation($input:PinChannelPostInput!){result:pinChannelPost(input:$input){...ChannelResult}}" + channelResultFragment + channelFragment + userErrorFragment + listedChannelFragment + postFragment + postContentFragment + userFragment + mediaFragment
+  "mutation($input:PinChannelPostInput!){result:pinChannelPost(input:$input){...ChannelResult}}" + channelResultFragment + channelFragment + userErrorFragment + listedChannelFragment + postFragment + postContentFragment + authorFragment + mediaFragment
 ) as Operation<PinChannelPostMutation, { readonly input: PinChannelPostInput }>;
 
 export type RemovePostMutation = {

@@ -1,6 +1,6 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
-import { type User, userFragment } from '../../model/fragments.generated.ts';
+import { authorFragment, type User, userFragment } from '../../model/fragments.generated.ts';
 import { type UserError, userErrorFragment } from '../../model/operations.generated.ts';
 
 export type DeletePostInput = { readonly commandId?: string | null; readonly id: string };
@@ -14,7 +14,7 @@ export type CompleteMentionQuery = {
   };
 };
 export const completeMentionQuery = (
-  "query($text:String!$first:Int$parentId:ID!){post(id:$parentId){author{...User}othersInTalk{...User}}search(text:$text type:USERS first:$first){edges{node{__typename ...User}}}}" + userFragment
+  "query($text:String!$first:Int$parentId:ID!){post(id:$parentId){author{...User}othersInTalk{...User}}search(text:$text type:USERS first:$first){edges{node{__typename ...User}}}}" + userFragment + authorFragment
 ) as Operation<CompleteMentionQuery, { readonly text: string; readonly first?: number | null; readonly parentId: string }>;
 
 export type CompleteHashtagQuery = {

@@ -1,6 +1,6 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
-import { mediaFragment, pageInfoFragment, postContentFragment, postFragment, type PageInfo, type Post, type PostContent, userFragment } from '../../model/fragments.generated.ts';
+import { authorFragment, mediaFragment, pageInfoFragment, postContentFragment, postFragment, type PageInfo, type Post, type PostContent } from '../../model/fragments.generated.ts';
 import { type UserError, userErrorFragment } from '../../model/operations.generated.ts';
 
 export type QuotePolicy = 'EVERYBODY' | 'FOLLOWERS' | 'NOBODY';
@@ -25,7 +25,7 @@ export type QuotesQuery = {
   } | null;
 };
 export const quotesQuery = (
-  "query($id:ID!$first:Int$after:String){parent:post(id:$id){page:quotes(first:$first after:$after){edges{cursor node{...Post}}pageInfo{...PageInfo}}}}" + postFragment + pageInfoFragment + postContentFragment + userFragment + mediaFragment
+  "query($id:ID!$first:Int$after:String){parent:post(id:$id){page:quotes(first:$first after:$after){edges{cursor node{...Post}}pageInfo{...PageInfo}}}}" + postFragment + pageInfoFragment + postContentFragment + authorFragment + mediaFragment
 ) as Operation<QuotesQuery, { readonly id: string; readonly first?: number | null; readonly after?: string | null }>;
 
 export type RevokeQuoteMutation = {

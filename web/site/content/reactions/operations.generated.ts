@@ -1,6 +1,6 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
-import { listedUserFragment, pageInfoFragment, type UserPage, userFragment, userPageFragment } from '../../model/fragments.generated.ts';
+import { authorFragment, listedUserFragment, pageInfoFragment, type UserPage, userFragment, userPageFragment } from '../../model/fragments.generated.ts';
 import { type UserError, userErrorFragment } from '../../model/operations.generated.ts';
 
 export type BookmarkInput = { readonly commandId?: string | null; readonly id: string };
@@ -71,10 +71,10 @@ export const removeBookmarkMutation = (
 
 export type LikedByQuery = { readonly parent: { readonly page: UserPage } | null };
 export const likedByQuery = (
-  "query($id:ID!$first:Int$after:String){parent:post(id:$id){page:likedBy(first:$first after:$after){...UserPage}}}" + userPageFragment + listedUserFragment + pageInfoFragment + userFragment
+  "query($id:ID!$first:Int$after:String){parent:post(id:$id){page:likedBy(first:$first after:$after){...UserPage}}}" + userPageFragment + listedUserFragment + pageInfoFragment + userFragment + authorFragment
 ) as Operation<LikedByQuery, { readonly id: string; readonly first?: number | null; readonly after?: string | null }>;
 
 export type RepostedByQuery = { readonly parent: { readonly page: UserPage } | null };
 export const repostedByQuery = (
-  "query($id:ID!$first:Int$after:String){parent:post(id:$id){page:repostedBy(first:$first after:$after){...UserPage}}}" + userPageFragment + listedUserFragment + pageInfoFragment + userFragment
+  "query($id:ID!$first:Int$after:String){parent:post(id:$id){page:repostedBy(first:$first after:$after){...UserPage}}}" + userPageFragment + listedUserFragment + pageInfoFragment + userFragment + authorFragment
 ) as Operation<RepostedByQuery, { readonly id: string; readonly first?: number | null; readonly after?: string | null }>;

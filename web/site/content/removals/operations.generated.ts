@@ -1,6 +1,6 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
-import { mediaFragment, pageInfoFragment, postContentFragment, postFragment, type PageInfo, type Post, userFragment } from '../../model/fragments.generated.ts';
+import { authorFragment, mediaFragment, pageInfoFragment, postContentFragment, postFragment, type PageInfo, type Post } from '../../model/fragments.generated.ts';
 import { type UserError, userErrorFragment } from '../../model/operations.generated.ts';
 
 export type ChannelAccess = 'APPROVAL' | 'INVITATION' | 'OPEN';
@@ -66,7 +66,7 @@ export type RestorePostMutation = {
   readonly result: { readonly post: Post | null; readonly userErrors: ReadonlyArray<UserError> };
 };
 export const restorePostMutation = (
-  "mutation($input:RestorePostInput!){result:restorePost(input:$input){post{...Post}userErrors{...UserError}}}" + postFragment + userErrorFragment + postContentFragment + userFragment + mediaFragment
+  "mutation($input:RestorePostInput!){result:restorePost(input:$input){post{...Post}userErrors{...UserError}}}" + postFragment + userErrorFragment + postContentFragment + authorFragment + mediaFragment
 ) as Operation<RestorePostMutation, { readonly input: RestorePostInput }>;
 
 export type DeleteRemovedPostMutation = {

@@ -1,6 +1,6 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
-import { mediaFragment, postContentFragment, postFragment, type Post, userFragment } from '../../model/fragments.generated.ts';
+import { authorFragment, mediaFragment, postContentFragment, postFragment, type Post } from '../../model/fragments.generated.ts';
 import { summarizedPostFragment, threadActivityFragment, threadStateFragment, type ThreadState } from './activity.generated.ts';
 import { type UserError, userErrorFragment } from '../../model/operations.generated.ts';
 
@@ -30,23 +30,32 @@ export const threadLineFragment = "fragment ThreadLine on ThreadLine{id parentId
 
 export type ThreadQuery = {
   readonly postByUrl: Post & ThreadState & {
-    readonly line: ThreadLine;
+    readonly author: { readonly locked: boolean; readonly viewerRequested: boolean };
+    readonly line: {
+      readonly id: string;
+      readonly parentId: string | null;
+      readonly deleted: boolean;
+      readonly hidden: boolean;
+      readonly viewerMayHide: boolean;
+      readonly viewerMayUnhide: boolean;
+      readonly removedPost: { readonly id: string } | null;
+    };
     readonly linesAbove: ReadonlyArray<ThreadLine>;
     readonly linesBelow: ReadonlyArray<ThreadLine>;
   } | null;
 };
 export const threadQuery = (
-  "query($url:String!$first:Int!){postByUrl(url:$url){...Post ...ThreadState line{...ThreadLine}linesAbove{...ThreadLine}linesBelow(first:$first){...ThreadLine}}}" + postFragment + threadStateFragment + threadLineFragment + postContentFragment + userFragment + threadActivityFragment + mediaFragment + summarizedPostFragment
+  "query($url:String!$first:Int!){postByUrl(url:$url){...Post ...ThreadState author{locked viewerRequested}line{id parentId deleted hidden viewerMayHide viewerMayUnhide removedPost{id}}linesAbove{...ThreadLine}linesBelow(first:$first){...ThreadLine}}}" + postFragment + threadStateFragment + threadLineFragment + postContentFragment + authorFragment + threadActivityFragment + mediaFragment + summarizedPostFragment
 ) as Operation<ThreadQuery, { readonly url: string; readonly first: number }>;
 
 export type MoreRepliesQuery = { readonly postByUrl: { readonly linesBelow: ReadonlyArray<ThreadLine> } | null };
 export const moreRepliesQuery = (
-  "query($url:String!$first:Int!$after:ID!){postByUrl(url:$url){linesBelow(first:$first after:$after){...ThreadLine}}}" + threadLineFragment + postFragment + postContentFragment + userFragment + mediaFragment
+  "query($url:String!$first:Int!$after:ID!){postByUrl(url:$url){linesBelow(first:$first after:$after){...ThreadLine}}}" + threadLineFragment + postFragment + postContentFragment + authorFragment + mediaFragment
 ) as Operation<MoreRepliesQuery, { readonly url: string; readonly first: number; readonly after: string }>;
 
 export type ThreadChangesSubscription = { readonly change: { readonly line: ThreadLine | null } };
 export const threadChangesSubscription = (
-  "subscription($id:ID!){change:threadChanges(id:$id){line{...ThreadLine}}}" + threadLineFragment + postFragment + postContentFragment + userFragment + mediaFragment
+  "subscription($id:ID!){change:threadChanges(id:$id){line{...ThreadLine}}}" + threadLineFragment + postFragment + postContentFragment + authorFragment + mediaFragment
 ) as Operation<ThreadChangesSubscription, { readonly id: string }>;
 
 export type SetReplyControlMutation = {

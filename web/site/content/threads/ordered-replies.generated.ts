@@ -1,6 +1,6 @@
 // Generated from ordered-replies.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
-import { mediaFragment, postContentFragment, postFragment, userFragment } from '../../model/fragments.generated.ts';
+import { authorFragment, mediaFragment, postContentFragment, postFragment } from '../../model/fragments.generated.ts';
 import { threadLineFragment, type ThreadLine } from './operations.generated.ts';
 
 export type ReplyOrder = 'BEST' | 'NEWEST' | 'OLDEST';
@@ -16,7 +16,7 @@ export type OrderedRepliesQuery = {
   } | null;
 };
 export const orderedRepliesQuery = (
-  "query($url:String!$order:ReplyOrder!$first:Int!$after:String$firstBelow:Int!){postByUrl(url:$url){replies(order:$order first:$first after:$after){edges{node{line{...ThreadLine}linesBelow(first:$firstBelow){...ThreadLine}}}pageInfo{hasNextPage endCursor}}}}" + threadLineFragment + postFragment + postContentFragment + userFragment + mediaFragment
+  "query($url:String!$order:ReplyOrder!$first:Int!$after:String$firstBelow:Int!){postByUrl(url:$url){replies(order:$order first:$first after:$after){edges{node{line{...ThreadLine}linesBelow(first:$firstBelow){...ThreadLine}}}pageInfo{hasNextPage endCursor}}}}" + threadLineFragment + postFragment + postContentFragment + authorFragment + mediaFragment
 ) as Operation<OrderedRepliesQuery, {
   readonly url: string;
   readonly order: ReplyOrder;

@@ -1,6 +1,6 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
-import { listedUserFragment, pageInfoFragment, type ListedUser, type PageInfo, type User, userFragment } from '../../model/fragments.generated.ts';
+import { authorFragment, listedUserFragment, pageInfoFragment, type ListedUser, type PageInfo, type User, userFragment } from '../../model/fragments.generated.ts';
 
 export type DirectoryOrder = 'ACTIVE' | 'NEW';
 
@@ -13,7 +13,7 @@ export type DirectoryQuery = {
   };
 };
 export const directoryQuery = (
-  "query($order:DirectoryOrder!$first:Int$after:String){page:directory(order:$order first:$first after:$after){edges{node{...ListedUser staffRole}}pageInfo{...PageInfo}}}" + listedUserFragment + pageInfoFragment + userFragment
+  "query($order:DirectoryOrder!$first:Int$after:String){page:directory(order:$order first:$first after:$after){edges{node{...ListedUser staffRole}}pageInfo{...PageInfo}}}" + listedUserFragment + pageInfoFragment + userFragment + authorFragment
 ) as Operation<DirectoryQuery, {
   readonly order: DirectoryOrder;
   readonly first?: number | null;
@@ -22,5 +22,5 @@ export const directoryQuery = (
 
 export type StaffQuery = { readonly staff: ReadonlyArray<User & { readonly staffRole: Role | null }> };
 export const staffQuery = (
-  "{staff{...User staffRole}}" + userFragment
+  "{staff{...User staffRole}}" + userFragment + authorFragment
 ) as Operation<StaffQuery, Record<string, never>>;

@@ -1,7 +1,7 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
+import { authorFragment, mediaFragment, pageInfoFragment, postContentFragment, postFragment, type PageInfo, type Post, type User, userFragment } from '../../model/fragments.generated.ts';
 import { edgeFragment, groupedEdgesFragment, type Edge, type GroupedEdges } from '../timelines/operations.generated.ts';
-import { mediaFragment, pageInfoFragment, postContentFragment, postFragment, type PageInfo, type Post, type User, userFragment } from '../../model/fragments.generated.ts';
 import { type UserError, userErrorFragment } from '../../model/operations.generated.ts';
 
 export type CreateListInput = {
@@ -59,7 +59,7 @@ export type ListMembersQuery = {
   } | null;
 };
 export const listMembersQuery = (
-  "query($id:ID!$first:Int$after:String){parent:list(id:$id){page:members(first:$first after:$after){edges{cursor node{...User}}pageInfo{...PageInfo}}}}" + userFragment + pageInfoFragment
+  "query($id:ID!$first:Int$after:String){parent:list(id:$id){page:members(first:$first after:$after){edges{cursor node{...User}}pageInfo{...PageInfo}}}}" + userFragment + pageInfoFragment + authorFragment
 ) as Operation<ListMembersQuery, { readonly id: string; readonly first?: number | null; readonly after?: string | null }>;
 
 export type ListTimelineQuery = {
@@ -73,7 +73,7 @@ export type ListTimelineQuery = {
   };
 };
 export const listTimelineQuery = (
-  "query($id:ID!$first:Int$after:String$atLeast:Position){page:listTimeline(id:$id first:$first after:$after atLeast:$atLeast){...GroupedEdges grouped{startsGroup foldedIds node{...Post}}pageInfo{...PageInfo}}}" + groupedEdgesFragment + postFragment + pageInfoFragment + postContentFragment + userFragment + mediaFragment
+  "query($id:ID!$first:Int$after:String$atLeast:Position){page:listTimeline(id:$id first:$first after:$after atLeast:$atLeast){...GroupedEdges grouped{startsGroup foldedIds node{...Post}}pageInfo{...PageInfo}}}" + groupedEdgesFragment + postFragment + pageInfoFragment + postContentFragment + authorFragment + mediaFragment
 ) as Operation<ListTimelineQuery, {
   readonly id: string;
   readonly first?: number | null;
@@ -83,7 +83,7 @@ export const listTimelineQuery = (
 
 export type ListPostsSubscription = { readonly edge: Edge };
 export const listPostsSubscription = (
-  "subscription($id:ID!$after:String$since:Position){edge:listTimeline(id:$id after:$after since:$since){...Edge}}" + edgeFragment + postFragment + postContentFragment + userFragment + mediaFragment
+  "subscription($id:ID!$after:String$since:Position){edge:listTimeline(id:$id after:$after since:$since){...Edge}}" + edgeFragment + postFragment + postContentFragment + authorFragment + mediaFragment
 ) as Operation<ListPostsSubscription, { readonly id: string; readonly after?: string | null; readonly since?: string | null }>;
 
 export type CreateListMutation = {

@@ -1,6 +1,6 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
-import { mediaFragment, pageInfoFragment, postContentFragment, postFragment, type PageInfo, type Post, type User, userFragment } from '../../model/fragments.generated.ts';
+import { authorFragment, mediaFragment, pageInfoFragment, postContentFragment, postFragment, type PageInfo, type Post, type User, userFragment } from '../../model/fragments.generated.ts';
 import { summarizedPostFragment, threadActivityFragment, type ThreadActivity } from '../../content/threads/activity.generated.ts';
 
 export type FilterAction = 'BLUR' | 'HIDE' | 'WARN';
@@ -50,7 +50,7 @@ export type NotificationsQuery = {
   };
 };
 export const notificationsQuery = (
-  "query($only:NotificationFilter$exceptGroups:[String!]$since:Position$first:Int$after:String){page:notifications(only:$only exceptGroups:$exceptGroups groupThreads:true first:$first after:$after){edges{cursor node{id kind group createdAt isNewMember isNew(since:$since)actor{...User}post{...Post}reply:post{parent:inReplyTo{text contentWarning sensitive viewerFilters{title action contexts}media{description}}}thread{...ThreadActivity}channel{id name}removal{postedAt reason post{text contentWarning}}}}pageInfo{...PageInfo}}}" + userFragment + postFragment + threadActivityFragment + pageInfoFragment + postContentFragment + summarizedPostFragment + mediaFragment
+  "query($only:NotificationFilter$exceptGroups:[String!]$since:Position$first:Int$after:String){page:notifications(only:$only exceptGroups:$exceptGroups groupThreads:true first:$first after:$after){edges{cursor node{id kind group createdAt isNewMember isNew(since:$since)actor{...User}post{...Post}reply:post{parent:inReplyTo{text contentWarning sensitive viewerFilters{title action contexts}media{description}}}thread{...ThreadActivity}channel{id name}removal{postedAt reason post{text contentWarning}}}}pageInfo{...PageInfo}}}" + userFragment + postFragment + threadActivityFragment + pageInfoFragment + authorFragment + postContentFragment + summarizedPostFragment + mediaFragment
 ) as Operation<NotificationsQuery, {
   readonly only?: NotificationFilter | null;
   readonly exceptGroups?: ReadonlyArray<string> | null;

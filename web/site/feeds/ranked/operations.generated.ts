@@ -1,6 +1,6 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
-import { mediaFragment, pageInfoFragment, postContentFragment, postFragment, type PageInfo, type Post, type User, userFragment } from '../../model/fragments.generated.ts';
+import { authorFragment, mediaFragment, pageInfoFragment, postContentFragment, postFragment, type PageInfo, type Post, type User, userFragment } from '../../model/fragments.generated.ts';
 
 export type FeedPeriod = 'DAY' | 'MONTH' | 'WEEK';
 
@@ -20,6 +20,7 @@ export type RankedFeedQuery = {
       readonly reason: FeedReason;
       readonly reasonUser: User | null;
       readonly node: Post & {
+        readonly author: { readonly locked: boolean; readonly viewerRequested: boolean };
         readonly threadActivity: { readonly replyCount: number; readonly isLocked: boolean } | null;
       };
     }>;
@@ -27,7 +28,7 @@ export type RankedFeedQuery = {
   };
 };
 export const rankedFeedQuery = (
-  "query($name:String!$source:FeedSource$period:FeedPeriod$channels:Boolean$first:Int$after:String){page:feed(name:$name source:$source period:$period includeChannels:$channels first:$first after:$after){edges{cursor reason reasonUser{...User}node{...Post threadActivity(onlyInChannels:true){replyCount isLocked}}}pageInfo{...PageInfo}}}" + userFragment + postFragment + pageInfoFragment + postContentFragment + mediaFragment
+  "query($name:String!$source:FeedSource$period:FeedPeriod$channels:Boolean$first:Int$after:String){page:feed(name:$name source:$source period:$period includeChannels:$channels first:$first after:$after){edges{cursor reason reasonUser{...User}node{...Post author{locked viewerRequested}threadActivity(onlyInChannels:true){replyCount isLocked}}}pageInfo{...PageInfo}}}" + userFragment + postFragment + pageInfoFragment + authorFragment + postContentFragment + mediaFragment
 ) as Operation<RankedFeedQuery, {
   readonly name: string;
   readonly source?: FeedSource | null;

@@ -1,7 +1,7 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
 import { announcementFragment, type Announcement } from '../../moderation/announcements/live.generated.ts';
-import { listedUserFragment, mediaFragment, pageInfoFragment, postContentFragment, postFragment, type ListedUser, type PageInfo, type Post, userFragment } from '../../model/fragments.generated.ts';
+import { authorFragment, listedUserFragment, mediaFragment, pageInfoFragment, postContentFragment, postFragment, type ListedUser, type PageInfo, type Post, userFragment } from '../../model/fragments.generated.ts';
 
 export type ChannelAccess = 'APPROVAL' | 'INVITATION' | 'OPEN';
 
@@ -15,7 +15,7 @@ export type SearchPostsQuery = {
   };
 };
 export const searchPostsQuery = (
-  "query($text:String!$language:String$channel:ID$first:Int$after:String){page:search(text:$text type:POSTS broad:true language:$language channel:$channel first:$first after:$after){edges{cursor node{__typename ...Post}}pageInfo{...PageInfo}}}" + postFragment + pageInfoFragment + postContentFragment + userFragment + mediaFragment
+  "query($text:String!$language:String$channel:ID$first:Int$after:String){page:search(text:$text type:POSTS broad:true language:$language channel:$channel first:$first after:$after){edges{cursor node{__typename ...Post}}pageInfo{...PageInfo}}}" + postFragment + pageInfoFragment + postContentFragment + authorFragment + mediaFragment
 ) as Operation<SearchPostsQuery, {
   readonly text: string;
   readonly language?: string | null;
@@ -34,7 +34,7 @@ export type SearchUsersQuery = {
   };
 };
 export const searchUsersQuery = (
-  "query($text:String!$first:Int$after:String){page:search(text:$text type:USERS broad:true first:$first after:$after){edges{cursor node{__typename ...ListedUser}}pageInfo{...PageInfo}}}" + listedUserFragment + pageInfoFragment + userFragment
+  "query($text:String!$first:Int$after:String){page:search(text:$text type:USERS broad:true first:$first after:$after){edges{cursor node{__typename ...ListedUser}}pageInfo{...PageInfo}}}" + listedUserFragment + pageInfoFragment + userFragment + authorFragment
 ) as Operation<SearchUsersQuery, { readonly text: string; readonly first?: number | null; readonly after?: string | null }>;
 
 export type SearchHashtagsQuery = {
@@ -68,7 +68,7 @@ export type AlsoFoundQuery = {
   };
 };
 export const alsoFoundQuery = (
-  "query($text:String!){people:search(text:$text type:USERS broad:true first:3){edges{node{__typename ...ListedUser}}}channels:search(text:$text type:CHANNELS first:5){edges{node{__typename ...on Channel{id name access}}}}hashtags:search(text:$text type:HASHTAGS first:3){edges{node{__typename ...on Hashtag{tag:name}}}}}" + listedUserFragment + userFragment
+  "query($text:String!){people:search(text:$text type:USERS broad:true first:3){edges{node{__typename ...ListedUser}}}channels:search(text:$text type:CHANNELS first:5){edges{node{__typename ...on Channel{id name access}}}}hashtags:search(text:$text type:HASHTAGS first:3){edges{node{__typename ...on Hashtag{tag:name}}}}}" + listedUserFragment + userFragment + authorFragment
 ) as Operation<AlsoFoundQuery, { readonly text: string }>;
 
 export type FoundAnnouncementsQuery = { readonly announcements: ReadonlyArray<Announcement> };

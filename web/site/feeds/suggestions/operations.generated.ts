@@ -1,6 +1,6 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
-import { type User, userFragment } from '../../model/fragments.generated.ts';
+import { authorFragment, type User, userFragment } from '../../model/fragments.generated.ts';
 
 export type SuggestionSource = 'CHOSEN' | 'FRIENDS' | 'INVITER' | 'NEW_MEMBERS' | 'POPULAR';
 
@@ -13,5 +13,5 @@ export type SuggestionsQuery = {
   }>;
 };
 export const suggestionsQuery = (
-  "{viewer{followingCount}suggestions(first:15){source user{...User}followedBy(first:2){handle name}}}" + userFragment
+  "{viewer{followingCount}suggestions(first:15){source user{...User}followedBy(first:2){handle name}}}" + userFragment + authorFragment
 ) as Operation<SuggestionsQuery, Record<string, never>>;

@@ -1,6 +1,6 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
-import { mediaFragment, pageInfoFragment, postContentFragment, postFragment, type PageInfo, type Post, userFragment } from '../../model/fragments.generated.ts';
+import { authorFragment, mediaFragment, pageInfoFragment, postContentFragment, postFragment, type PageInfo, type Post } from '../../model/fragments.generated.ts';
 
 export type TimelineScope = 'ALL' | 'LOCAL' | 'REMOTE';
 
@@ -36,7 +36,7 @@ export type HomeQuery = {
   };
 };
 export const homeQuery = (
-  "query($first:Int$after:String$atLeast:Position){page:homeTimeline(first:$first after:$after atLeast:$atLeast){...GroupedEdges grouped{startsGroup foldedIds node{...Post threadActivity(onlyInChannels:true){replyCount isLocked}}}pageInfo{...PageInfo}}}" + groupedEdgesFragment + postFragment + pageInfoFragment + postContentFragment + userFragment + mediaFragment
+  "query($first:Int$after:String$atLeast:Position){page:homeTimeline(first:$first after:$after atLeast:$atLeast){...GroupedEdges grouped{startsGroup foldedIds node{...Post threadActivity(onlyInChannels:true){replyCount isLocked}}}pageInfo{...PageInfo}}}" + groupedEdgesFragment + postFragment + pageInfoFragment + postContentFragment + authorFragment + mediaFragment
 ) as Operation<HomeQuery, {
   readonly first?: number | null;
   readonly after?: string | null;
@@ -54,7 +54,7 @@ export type PublicTimelineQuery = {
   };
 };
 export const publicTimelineQuery = (
-  "query($scope:TimelineScope$channels:Boolean$first:Int$after:String$atLeast:Position){page:publicTimeline(scope:$scope includeChannels:$channels first:$first after:$after atLeast:$atLeast){...GroupedEdges grouped(publicOnly:true){startsGroup foldedIds node{...Post}}pageInfo{...PageInfo}}}" + groupedEdgesFragment + postFragment + pageInfoFragment + postContentFragment + userFragment + mediaFragment
+  "query($scope:TimelineScope$channels:Boolean$first:Int$after:String$atLeast:Position){page:publicTimeline(scope:$scope includeChannels:$channels first:$first after:$after atLeast:$atLeast){...GroupedEdges grouped(publicOnly:true){startsGroup foldedIds node{...Post}}pageInfo{...PageInfo}}}" + groupedEdgesFragment + postFragment + pageInfoFragment + postContentFragment + authorFragment + mediaFragment
 ) as Operation<PublicTimelineQuery, {
   readonly scope?: TimelineScope | null;
   readonly channels?: boolean | null;
@@ -65,7 +65,7 @@ export const publicTimelineQuery = (
 
 export type UserTimelineQuery = { readonly parent: { readonly page: PostPage } | null };
 export const userTimelineQuery = (
-  "query($handle:String!$replies:Boolean!$first:Int$after:String){parent:user(handle:$handle){page:posts(replies:$replies first:$first after:$after){...PostPage}}}" + postPageFragment + edgeFragment + pageInfoFragment + postFragment + postContentFragment + userFragment + mediaFragment
+  "query($handle:String!$replies:Boolean!$first:Int$after:String){parent:user(handle:$handle){page:posts(replies:$replies first:$first after:$after){...PostPage}}}" + postPageFragment + edgeFragment + pageInfoFragment + postFragment + postContentFragment + authorFragment + mediaFragment
 ) as Operation<UserTimelineQuery, {
   readonly handle: string;
   readonly replies: boolean;
@@ -75,7 +75,7 @@ export const userTimelineQuery = (
 
 export type UserMediaQuery = { readonly parent: { readonly page: PostPage } | null };
 export const userMediaQuery = (
-  "query($handle:String!$first:Int$after:String){parent:user(handle:$handle){page:posts(onlyMedia:true first:$first after:$after){...PostPage}}}" + postPageFragment + edgeFragment + pageInfoFragment + postFragment + postContentFragment + userFragment + mediaFragment
+  "query($handle:String!$first:Int$after:String){parent:user(handle:$handle){page:posts(onlyMedia:true first:$first after:$after){...PostPage}}}" + postPageFragment + edgeFragment + pageInfoFragment + postFragment + postContentFragment + authorFragment + mediaFragment
 ) as Operation<UserMediaQuery, {
   readonly handle: string;
   readonly first?: number | null;
@@ -93,12 +93,12 @@ export type HomeChangesSubscription = {
   } | { readonly position: string } | { readonly position: string; readonly cursor: string; readonly id: string };
 };
 export const homeChangesSubscription = (
-  "subscription($since:Position){change:homeTimelineChanges(since:$since){...on PostAdded{position edge{cursor repostedBy{handle name}node{...Post}}}...on PostRemoved{position cursor id}...on TimelineReset{position}}}" + postFragment + postContentFragment + userFragment + mediaFragment
+  "subscription($since:Position){change:homeTimelineChanges(since:$since){...on PostAdded{position edge{cursor repostedBy{handle name}node{...Post}}}...on PostRemoved{position cursor id}...on TimelineReset{position}}}" + postFragment + postContentFragment + authorFragment + mediaFragment
 ) as Operation<HomeChangesSubscription, { readonly since?: string | null }>;
 
 export type PublicPostsSubscription = { readonly edge: { readonly cursor: string; readonly node: Post } };
 export const publicPostsSubscription = (
-  "subscription($scope:TimelineScope$channels:Boolean$after:String$since:Position){edge:publicTimeline(scope:$scope includeChannels:$channels after:$after since:$since){cursor node{...Post}}}" + postFragment + postContentFragment + userFragment + mediaFragment
+  "subscription($scope:TimelineScope$channels:Boolean$after:String$since:Position){edge:publicTimeline(scope:$scope includeChannels:$channels after:$after since:$since){cursor node{...Post}}}" + postFragment + postContentFragment + authorFragment + mediaFragment
 ) as Operation<PublicPostsSubscription, {
   readonly scope?: TimelineScope | null;
   readonly channels?: boolean | null;

@@ -1,6 +1,6 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
-import { mediaFragment, postContentFragment, postFragment, type Post, userFragment } from '../../model/fragments.generated.ts';
+import { authorFragment, mediaFragment, postContentFragment, postFragment, type Post } from '../../model/fragments.generated.ts';
 import { type UserError, userErrorFragment } from '../../model/operations.generated.ts';
 
 export type TrendInput = {
@@ -21,7 +21,7 @@ export type TrendsQuery = {
   readonly trendingPosts: ReadonlyArray<Post>;
 };
 export const trendsQuery = (
-  "query($atLeast:Position){trendingHashtags(first:6 atLeast:$atLeast){...TrendingHashtag}trendingPosts(first:30 atLeast:$atLeast){...Post}}" + trendingHashtagFragment + postFragment + postContentFragment + userFragment + mediaFragment
+  "query($atLeast:Position){trendingHashtags(first:6 atLeast:$atLeast){...TrendingHashtag}trendingPosts(first:30 atLeast:$atLeast){...Post}}" + trendingHashtagFragment + postFragment + postContentFragment + authorFragment + mediaFragment
 ) as Operation<TrendsQuery, { readonly atLeast?: string | null }>;
 
 export type RemovedTrendsQuery = {

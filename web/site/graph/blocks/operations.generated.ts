@@ -1,6 +1,6 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
-import { listedUserFragment, pageInfoFragment, type ListedUser, type PageInfo, userFragment } from '../../model/fragments.generated.ts';
+import { authorFragment, listedUserFragment, pageInfoFragment, type ListedUser, type PageInfo, userFragment } from '../../model/fragments.generated.ts';
 import { type UserError, userErrorFragment } from '../../model/operations.generated.ts';
 
 export type BlockInput = { readonly commandId?: string | null; readonly handle: string };
@@ -36,7 +36,7 @@ export type BlockedUsersQuery = {
   };
 };
 export const blockedUsersQuery = (
-  "query($first:Int$after:String){page:blockedUsers(first:$first after:$after){edges{cursor node{...ListedUser viewerMutesUntil}}pageInfo{...PageInfo}}}" + listedUserFragment + pageInfoFragment + userFragment
+  "query($first:Int$after:String){page:blockedUsers(first:$first after:$after){edges{cursor node{...ListedUser viewerMutesUntil}}pageInfo{...PageInfo}}}" + listedUserFragment + pageInfoFragment + userFragment + authorFragment
 ) as Operation<BlockedUsersQuery, { readonly first?: number | null; readonly after?: string | null }>;
 
 export type MutedUsersQuery = {
@@ -49,7 +49,7 @@ export type MutedUsersQuery = {
   };
 };
 export const mutedUsersQuery = (
-  "query($first:Int$after:String){page:mutedUsers(first:$first after:$after){edges{cursor node{...ListedUser viewerMutesUntil}}pageInfo{...PageInfo}}}" + listedUserFragment + pageInfoFragment + userFragment
+  "query($first:Int$after:String){page:mutedUsers(first:$first after:$after){edges{cursor node{...ListedUser viewerMutesUntil}}pageInfo{...PageInfo}}}" + listedUserFragment + pageInfoFragment + userFragment + authorFragment
 ) as Operation<MutedUsersQuery, { readonly first?: number | null; readonly after?: string | null }>;
 
 export type SuspendedAccountQuery = { readonly account: SuspendedAccount | null };

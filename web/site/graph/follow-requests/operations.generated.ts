@@ -1,6 +1,6 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
-import { pageInfoFragment, type PageInfo, type User, userFragment } from '../../model/fragments.generated.ts';
+import { authorFragment, pageInfoFragment, type PageInfo, type User, userFragment } from '../../model/fragments.generated.ts';
 import { type UserError, userErrorFragment } from '../../model/operations.generated.ts';
 
 export type FollowInput = { readonly commandId?: string | null; readonly handle: string };
@@ -14,7 +14,7 @@ export type FollowRequestsQuery = {
   };
 };
 export const followRequestsQuery = (
-  "query($first:Int$after:String){page:followRequests(first:$first after:$after){edges{cursor node{...User bio}}pageInfo{...PageInfo}}}" + userFragment + pageInfoFragment
+  "query($first:Int$after:String){page:followRequests(first:$first after:$after){edges{cursor node{...User bio}}pageInfo{...PageInfo}}}" + userFragment + pageInfoFragment + authorFragment
 ) as Operation<FollowRequestsQuery, { readonly first?: number | null; readonly after?: string | null }>;
 
 export type HasFollowRequestsQuery = {
@@ -32,7 +32,7 @@ export type AcceptFollowerMutation = {
   };
 };
 export const acceptFollowerMutation = (
-  "mutation($input:FollowInput!){result:acceptFollower(input:$input){user{...User followsViewer}viewer{followerCount}userErrors{...UserError}}}" + userFragment + userErrorFragment
+  "mutation($input:FollowInput!){result:acceptFollower(input:$input){user{...User followsViewer}viewer{followerCount}userErrors{...UserError}}}" + userFragment + userErrorFragment + authorFragment
 ) as Operation<AcceptFollowerMutation, { readonly input: FollowInput }>;
 
 export type RemoveFollowerMutation = {
@@ -43,7 +43,7 @@ export type RemoveFollowerMutation = {
   };
 };
 export const removeFollowerMutation = (
-  "mutation($input:FollowInput!){result:removeFollower(input:$input){user{...User followsViewer}viewer{followerCount}userErrors{...UserError}}}" + userFragment + userErrorFragment
+  "mutation($input:FollowInput!){result:removeFollower(input:$input){user{...User followsViewer}viewer{followerCount}userErrors{...UserError}}}" + userFragment + userErrorFragment + authorFragment
 ) as Operation<RemoveFollowerMutation, { readonly input: FollowInput }>;
 
 export type LockAccountMutation = {

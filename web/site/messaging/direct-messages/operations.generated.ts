@@ -1,6 +1,6 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
-import { mediaFragment, pageInfoFragment, remoteOriginFragment, type Media, type PageInfo, type RemoteOrigin, type User, userFragment } from '../../model/fragments.generated.ts';
+import { authorFragment, mediaFragment, pageInfoFragment, remoteOriginFragment, type Media, type PageInfo, type RemoteOrigin, type User, userFragment } from '../../model/fragments.generated.ts';
 import { type UserError, userErrorFragment } from '../../model/operations.generated.ts';
 
 export type ConversationInput = { readonly id: string; readonly upTo?: string | null };
@@ -108,7 +108,7 @@ export type ConversationsQuery = {
   };
 };
 export const conversationsQuery = (
-  "query($requests:Boolean$archived:Boolean$first:Int$after:String){page:conversations(requests:$requests archived:$archived first:$first after:$after){edges{cursor node{...ListedConversation}}pageInfo{...PageInfo}}}" + listedConversationFragment + pageInfoFragment + userFragment + groupChangeFragment
+  "query($requests:Boolean$archived:Boolean$first:Int$after:String){page:conversations(requests:$requests archived:$archived first:$first after:$after){edges{cursor node{...ListedConversation}}pageInfo{...PageInfo}}}" + listedConversationFragment + pageInfoFragment + userFragment + groupChangeFragment + authorFragment
 ) as Operation<ConversationsQuery, {
   readonly requests?: boolean | null;
   readonly archived?: boolean | null;
@@ -126,7 +126,7 @@ export type ConversationQuery = {
   } | null;
 };
 export const conversationQuery = (
-  "query($id:ID$with:[String!]$after:String){conversation(id:$id with:$with newGroup:true){...Conversation deletedAccountMessages messages(first:40 after:$after){edges{cursor node{...Message}}pageInfo{...PageInfo}}}}" + conversationFragment + messageFragment + pageInfoFragment + userFragment + groupChangeFragment + mediaFragment + remoteOriginFragment
+  "query($id:ID$with:[String!]$after:String){conversation(id:$id with:$with newGroup:true){...Conversation deletedAccountMessages messages(first:40 after:$after){edges{cursor node{...Message}}pageInfo{...PageInfo}}}}" + conversationFragment + messageFragment + pageInfoFragment + userFragment + groupChangeFragment + mediaFragment + remoteOriginFragment + authorFragment
 ) as Operation<ConversationQuery, {
   readonly id?: string | null;
   readonly with?: ReadonlyArray<string> | null;
@@ -142,7 +142,7 @@ export type MessageChangesSubscription = {
   };
 };
 export const messageChangesSubscription = (
-  "subscription{change:messageChanges{conversation{...Conversation}message{...Message}updated{...Message}deletedId}}" + conversationFragment + messageFragment + userFragment + groupChangeFragment + mediaFragment + remoteOriginFragment
+  "subscription{change:messageChanges{conversation{...Conversation}message{...Message}updated{...Message}deletedId}}" + conversationFragment + messageFragment + userFragment + groupChangeFragment + mediaFragment + remoteOriginFragment + authorFragment
 ) as Operation<MessageChangesSubscription, Record<string, never>>;
 
 export type SendMessageMutation = {
