@@ -1,6 +1,7 @@
 import { fastify, type FastifyRequest } from 'fastify';
 import mercurius, { type IResolvers } from 'mercurius';
 import { limits } from '../../src/config/limits.ts';
+import { stopPretenuring } from '../../src/platform/pretenuring.ts';
 import type { Peer, Post } from './peer.ts';
 
 const schema = `
@@ -65,6 +66,7 @@ export async function serveGraphql(peer: Pick<Peer, 'findSession'>, typeDefs: st
   });
   await app.register(mercurius, { schema: typeDefs, jit: 1, context: viewerOf, resolvers });
   const url = new URL(await app.listen({ host: '127.0.0.1', port: 0 }));
+  stopPretenuring();
   return { port: Number(url.port), close: () => app.close() };
 }
 

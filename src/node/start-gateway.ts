@@ -1,3 +1,4 @@
+import { stopPretenuring } from '../platform/pretenuring.ts';
 import type { Config } from '../config/config.ts';
 import type { GatewayServices } from '../gateway/context.ts';
 import { createErrorMask } from '../gateway/error-mask.ts';
@@ -66,7 +67,9 @@ export async function startGateway(
     attach: (server) => attachWebSocket(server, { path: '/graphql', schema, services, trustedProxies, origins, socketRoute, isBuilt }),
   });
   stack.push('gateway', () => gateway.close());
-  return { url: (await gateway.listen(config)).url, services };
+  const { url } = await gateway.listen(config);
+  stopPretenuring();
+  return { url, services };
 }
 
 /** Does not wait for the subscription, because the rest of the gateway works without reports from other nodes. */
