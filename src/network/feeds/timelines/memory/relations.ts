@@ -31,7 +31,6 @@ export class Relations {
   /** Suspended or deleted. */
   readonly #inactive = new LargeSet<UserId>();
   readonly #deleted = new LargeSet<UserId>();
-  #lastFollower: { readonly id: UserId; readonly number: number } | undefined;
 
   get bytes(): number {
     return this.#numbers.size * bytesPerUser + this.#followees.bytes;
@@ -60,7 +59,7 @@ export class Relations {
   }
 
   follows(user: UserId, other: UserId): boolean {
-    return !this.#deleted.has(other) && this.#followees.has(this.#numberOfFollower(user), this.numberOf(other));
+    return !this.#deleted.has(other) && this.#followees.has(this.numberOf(user), this.numberOf(other));
   }
 
   /** Whether a follow that needs no approval would take effect. */
@@ -72,12 +71,6 @@ export class Relations {
   /** False if no follower has asked to be notified about the post. The index does not know which channels notify by default. */
   mayHaveFollowersToNotify(post: PostCreated, author: UserId): boolean {
     return post.details?.channel !== undefined || this.notifyingAuthors.has(author);
-  }
-
-  /** A page asks many questions about one follower. */
-  #numberOfFollower(id: UserId): number {
-    if (this.#lastFollower?.id !== id) this.#lastFollower = { id, number: this.numberOf(id) };
-    return this.#lastFollower.number;
   }
 
   relationsOf(user: UserId) {
