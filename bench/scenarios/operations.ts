@@ -37,7 +37,7 @@ export async function measureOperations(testbed: Testbed): Promise<readonly Resu
     {
       scenario: 'operations',
       title: `operations that were timed, of ${operations.length}`,
-      measured: spreadOf([timed.size]),
+      measured: spreadOf([operations.filter((name) => timed.has(name)).length]),
       unit: 'operations',
       notes: [
         ...Object.entries(untimed).map(([reason, names]) => `not timed, because ${reason}: ${names.join(', ')}`),
