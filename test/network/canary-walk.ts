@@ -10,6 +10,7 @@ import {
   type GraphQLField,
   type GraphQLNamedType,
 } from 'graphql';
+import { compilation } from '../../src/gateway/graphql/compiled-operations.ts';
 import { subscribe } from 'node:diagnostics_channel';
 import { writeFile } from 'node:fs/promises';
 import { get as httpGet, type IncomingMessage } from 'node:http';
@@ -141,14 +142,20 @@ function cartesianProduct([first = [''], ...rest]: readonly string[][], separato
   return rest.reduce((prefixes, choices) => prefixes.flatMap((start) => choices.map((choice) => `${start}${separator}${choice}`)), first);
 }
 
-/** Maps each request, which is a GraphQL field or a URL path, to its response. */
+const usuallyCompiledAfter = compilation.after;
+
+/**
+ * Maps each request, which is a GraphQL field or a URL path, to its response. The queries are compiled at once, so that each reader gets the
+ * JSON that was rendered for the readers before.
+ */
 export async function walk(url: string, token: string | undefined, requests: readonly string[]): Promise<Map<string, string>> {
   const responses = new Map<string, string>();
   const pending = new Set(requests).values();
   const work = async () => {
     for (const request of pending) responses.set(request, await (request.startsWith('/') ? get : query)(url, request, token));
   };
-  await Promise.all(Array.from({ length: 6 }, work));
+  compilation.after = 0;
+  await Promise.all(Array.from({ length: 6 }, work)).finally(() => (compilation.after = usuallyCompiledAfter));
   return responses;
 }
 

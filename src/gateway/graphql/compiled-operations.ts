@@ -12,8 +12,8 @@ import { TemplateCache } from './templates.ts';
 // Frequent operations are compiled to a plan that serializes the response directly to JSON. Cached posts and users are rendered once, and
 // then copied from templates. `test/simulation/graphql` compares the results with those of graphql-js.
 
-/** The number of executions before an operation is compiled. */
-export const compiledAfter = 2;
+/** The number of executions before an operation is compiled. Mutable so that tests can lower it. */
+export const compilation = { after: 2 };
 
 /** Larger documents are not compiled, because plans stay in memory. A fragment's fields count once per spread. */
 export const compiledFieldsMax = 600;
@@ -38,7 +38,7 @@ export class CompiledOperations {
   execute(definition: OperationDefinitionNode, request: GraphqlRequest, context: SiteContext): MaybePromise<SerializedResult> | undefined {
     let entry = this.#entries.get(definition);
     if (entry === undefined) this.#entries.set(definition, (entry = { requests: 0 }));
-    if (entry.requests++ === compiledAfter) entry.plan = this.#compile(definition, request.query);
+    if (entry.requests++ === compilation.after) entry.plan = this.#compile(definition, request.query);
     if (entry.plan === undefined) return undefined;
     const declared = definition.variableDefinitions ?? [];
     const { variableValues, errors } = getVariableValues(this.#schema, declared, request.variables ?? {}, { maxErrors: variableErrorsMax });

@@ -10,7 +10,7 @@ import { createManualClock } from '../../support/manual-clock.ts';
 import { graphiqlScriptOf } from '../../support/graphiql-script.ts';
 import { eventually } from '../../support/wait-for.ts';
 import { startSystem, type System } from './system.ts';
-import { compiledAfter } from '../../../src/gateway/graphql/compiled-operations.ts';
+import { compilation } from '../../../src/gateway/graphql/compiled-operations.ts';
 import { networkApi } from '../../support/network-api.ts';
 import { networkRoutes } from '../../../src/api/routes.ts';
 import { memoryAfterCollection } from '../../support/heap.ts';
@@ -304,14 +304,14 @@ describe('a frequent document, once it is compiled', () => {
     `publicTimeline(first: 3) { ${page} edges { cursor node { ${post} } } }`,
   ])('still resolves every field: %s', async (fields) => {
     const { token } = await system.register(`often_${fields.length}`);
-    for (let time = 0; time < compiledAfter + 2; time++) expect((await system.request(`{ ${fields} }`, {}, token)).errors).toEqual([]);
+    for (let time = 0; time < compilation.after + 2; time++) expect((await system.request(`{ ${fields} }`, {}, token)).errors).toEqual([]);
   });
 });
 
 test('invalid variables produce the same errors before and after compilation, limited to fifty', async () => {
   const query = 'mutation ($words: [String!]!) { launchTracker(input: { track: $words }) { userErrors { code } } }';
   const responses = new Set<string>();
-  for (let time = 0; time < compiledAfter + 2; time++) {
+  for (let time = 0; time < compilation.after + 2; time++) {
     const response = await system.post(json({ query, variables: { words: Array(2_000).fill(7) } }));
     expect([response.status, (response.body as { errors: object[] }).errors.length]).toEqual([400, 51]);
     responses.add(json(response.body));
@@ -320,7 +320,7 @@ test('invalid variables produce the same errors before and after compilation, li
 });
 
 describe('a variable with a default', () => {
-  const often = Array.from({ length: compiledAfter + 2 });
+  const often = Array.from({ length: compilation.after + 2 });
 
   test('can be omitted, even if it is non-null and the document is compiled', async () => {
     const query =
@@ -359,7 +359,7 @@ describe('operationName', () => {
   test.each(['B', '-', 'é'])('must exist, even in a compiled document: %s', async (operationName) => {
     const query = `query A ($n: Int = 100) { publicTimeline(first: $n) { edges { node { author { posts(first: $n) { edges { node { author { id handle } } } } } } } } }
       # ${operationName}`;
-    for (let time = 0; time < compiledAfter + 2; time++) {
+    for (let time = 0; time < compilation.after + 2; time++) {
       expect((await system.post(json({ query, variables: { n: 1 } }))).body).toMatchObject({ data: { publicTimeline: {} } });
     }
     expect((await system.post(json({ query }))).body).toMatchObject({ errors: [{ extensions: { code: 'QUERY_TOO_COMPLEX' } }] });

@@ -2,7 +2,7 @@ import { GraphQLError } from 'graphql';
 import { describe, expect, test } from 'vitest';
 import type { Context, Resolver } from '../../../bin/extension.d.ts';
 import { limits } from '../../../src/config/limits.ts';
-import { compiledAfter } from '../../../src/gateway/graphql/compiled-operations.ts';
+import { compilation } from '../../../src/gateway/graphql/compiled-operations.ts';
 import { register } from '../../support/graphql-client.ts';
 import { untilSubscribed } from '../../support/oauth-app.ts';
 import { unhandledRejections } from '../../support/unhandled-rejections.ts';
@@ -44,7 +44,7 @@ describe('the context', () => {
     await untilSubscribed(gateway, 'publicTimeline', clients.length);
     const { id } = await site.ada.post('Hello');
     await expect.poll(() => subscriptions.map(({ entries }) => entries[0])).toEqual(callers.map((extProbe) => ({ node: { extProbe } })));
-    for (let round = 0; round <= compiledAfter; round++) {
+    for (let round = 0; round <= compilation.after; round++) {
       const responses = await Promise.all(clients.map((client) => client.ask(`{ post(id: "${id}") { extProbe } }`)));
       expect(responses.map(({ post }) => post.extProbe)).toEqual(callers);
     }

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { LogUnavailable, type EventLog } from '../../../src/events/event-log.ts';
 import { startStarling } from '../../../src/cli/embed.ts';
-import { compiledAfter } from '../../../src/gateway/graphql/compiled-operations.ts';
+import { compilation } from '../../../src/gateway/graphql/compiled-operations.ts';
 import { loadExtension } from '../../../src/network/extension/module/load.ts';
 import { requirement } from '../../../src/network/extension/rule/requirement.ts';
 import { createFreshData } from '../../support/fresh-data.ts';
@@ -81,7 +81,7 @@ test('the requirement is recorded once the log is available', async () => {
 test('--backend-only closes the fields of an extension to anonymous clients', async () => {
   const system = await startWholeSystem({ extension: probePath, backendOnly: 'true', serverKeys: serverKey });
   onTestFinished(() => system.stop());
-  for (let round = 0; round <= compiledAfter; round++) {
+  for (let round = 0; round <= compilation.after; round++) {
     await expect(gql(system.urls[0], '{ extInt }')).rejects.toThrow('UNAUTHENTICATED');
     expect(await gql(system.urls[0], '{ extInt }', {}, serverKey)).toEqual({ extInt: null });
   }

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { compiledAfter } from '../../../../src/gateway/graphql/compiled-operations.ts';
+import { compilation } from '../../../../src/gateway/graphql/compiled-operations.ts';
 import { quiet } from '../../../support/archives.ts';
 import type { GraphqlResponse } from '../../../support/graphql-client.ts';
 import { appAt } from '../../../support/mastodon-app.ts';
@@ -119,7 +119,7 @@ describe('reading', () => {
     const query = `{ post(id: "${post.id}") { data } postByUrl(url: "${post.url}") { data } publicTimeline(first: 1) { edges { node { data } } } }`;
     for (const data of [run, { corrected: 'ü' }, null]) {
       await edit({ id: post.id, data });
-      for (let count = 0; count <= compiledAfter; count += 1)
+      for (let count = 0; count <= compilation.after; count += 1)
         expect(await reader.ask(query)).toEqual({ post: { data }, postByUrl: { data }, publicTimeline: { edges: [{ node: { data } }] } });
       if (data !== run) await expect.poll(() => changes.entries.at(-1)).toEqual({ data });
     }
