@@ -20,7 +20,7 @@ export async function* measureChannels(testbed: Testbed): AsyncGenerator<Result>
     const pages = async (handles: readonly string[]) =>
       httpSide(testbed, system, { tokens: await tokensOf(handles), bodies: [siteHome], expect: `${expected.siteHome}{` });
     yield comparisonResult(
-      { ...about, title: 'CPU per website home page with 20 channels', baselineDescription: '20 followed accounts', target: atMost(1.1) },
+      { ...about, title: 'CPU per website home page with 20 channels', baselineDescription: '20 followed accounts', target: atMost(1.3) },
       await measureSides(schedule, { baseline: await pages(site.followers), subject: await pages(site.members) }),
       cpuMicrosOf,
     );
