@@ -1,10 +1,16 @@
+import Fastify from 'fastify';
+import { instanceRoutes } from '../../src/api/mastodon/discovery/instance.ts';
+import { wellKnownRoutes } from '../../src/api/mastodon/discovery/well-known.ts';
 import { endpoints as mastodonRoutes } from '../../src/api/mastodon/endpoints/all.ts';
+import { pushRoutes } from '../../src/api/mastodon/endpoints/push.ts';
 import { routesByFeature } from '../../src/api/mastodon/endpoints/unsupported.ts';
+import { eventStreamRoutes } from '../../src/api/mastodon/streaming/event-stream.ts';
+import { oauthRoutes } from '../../src/api/oauth/routes.ts';
 import { endpoints as restRoutes } from '../../src/api/rest/endpoints/all.ts';
 import { schema } from '../../test/support/growth/operations.ts';
 
-export const routes: readonly { readonly method: string; readonly path: string }[] = [
-  ...mastodonRoutes,
+export const routes: readonly { readonly method: string; readonly path: string; readonly isLongLived?: boolean }[] = [
+  ...[mastodonRoutes, oauthRoutes, instanceRoutes, wellKnownRoutes, pushRoutes, eventStreamRoutes(Fastify())].flat(),
   ...restRoutes.map(({ method, path }) => ({ method, path: `/rest${path}` })),
 ];
 
@@ -33,6 +39,7 @@ export const untimed: Readonly<Record<string, readonly string[]>> = {
   'they always respond that Starling lacks the feature': Object.values(routesByFeature)
     .flat()
     .map((line) => line.replace(/ (?!\/)/, ' /api/v1/')),
+  'their responses do not end': routes.filter(({ isLongLived }) => isLongLived).map(({ method, path }) => `${method} ${path}`),
   'they need a site without an operator': [...queries('setupLink'), ...mutations('redeemSetupLink')],
 };
 
@@ -40,7 +47,7 @@ export const untimed: Readonly<Record<string, readonly string[]>> = {
 export const slowOnPurpose: Readonly<Record<string, readonly string[]>> = {
   'they hash a password': [
     ...mutations('register login changePassword deleteAccount proveByPassword recoverAccount resetPassword'),
-    ...['POST /rest/session', 'POST /rest/user', 'DELETE /rest/user'],
+    ...['POST /api/v1/accounts', 'POST /rest/session', 'POST /rest/user', 'DELETE /rest/user'],
   ],
   'they process an image': ['POST /api/v1/media', 'POST /api/v2/media'],
 };

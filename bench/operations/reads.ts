@@ -61,6 +61,7 @@ const queryStrings: Readonly<Record<string, string>> = {
   '/api/v1/statuses': 'id[]=<mastodon.post>',
   '/api/v1/markers': 'timeline[]=home&timeline[]=notifications',
   '/api/v2/search': 'q=sunrise',
+  '/.well-known/webfinger': 'resource=acct:star@<host>',
   '/rest/user': 'user_id=<star>',
 };
 
@@ -69,9 +70,9 @@ export async function sendReads(client: TimedClient): Promise<void> {
     for (const field of Object.values(schema.getQueryType()!.getFields()))
       for (const { selection, situation } of requestsFor(field))
         await client.query(viewer, field.name, selection, situation).catch(ignoreRefusal);
-    for (const { method, path } of routes) {
+    for (const { method, path, isLongLived } of routes) {
       const [start, rest] = path.split(':') as [string, string?];
-      if (method !== 'GET' || (rest !== undefined && !(start in parameters))) continue;
+      if (method !== 'GET' || isLongLived || (rest !== undefined && !(start in parameters))) continue;
       const query = [queryStrings[path] ?? [], `limit=${pageSize}`].flat().join('&');
       await client.call(viewer, `GET ${path}?${query}`, [parameters[start] ?? '']).catch(ignoreRefusal);
     }

@@ -17,6 +17,7 @@ const usersPerItem = 10;
 export async function fillSite(site: Site, folder: string, size: number): Promise<void> {
   await site.start();
   site.tokens.set('server', serverKey);
+  site.ids['host'] = new URL(site.running.node.url!).host;
   const users = size * usersPerItem;
   const files = await writePopulation(join(folder, 'input'), users, seed);
   await site.running.runOperation({ job: 'import', arguments: files }, { signal: new AbortController().signal, report: () => undefined });

@@ -54,12 +54,18 @@ export const accountStories: Readonly<Record<string, Story>> = {
   async apps(client, other) {
     await logIn(client, 'register', { handle: `${other}_a`, password });
     const redirect = 'urn:ietf:wg:oauth:2.0:oob';
-    const app = await client.call('visitor', 'POST apps', [], { client_name: 'Benchmark', redirect_uris: redirect });
+    const app = await client.call('visitor', 'POST apps', [], { client_name: 'Benchmark', redirect_uris: redirect, scopes: 'read write' });
     const challenge = { code_challenge: createHash('sha256').update(other).digest('base64url'), code_challenge_method: 'S256' };
     const query = String(new URLSearchParams({ response_type: 'code', client_id: app.client_id, redirect_uri: redirect, ...challenge }));
     await client.query('newcomer', 'appRequest', `(query: "${query}") { __typename }`);
     await client.mutate('newcomer', 'allowApp', { query });
     await client.mutate('newcomer', 'logoutEverywhere');
+    const credentials = { client_id: app.client_id, client_secret: app.client_secret };
+    const grant = { ...credentials, grant_type: 'client_credentials', scope: 'read write' };
+    client.site.tokens.set('app', (await client.call('visitor', 'POST /oauth/token', [], grant)).access_token);
+    await client.call('app', 'GET apps/verify_credentials');
+    const account = await client.call('app', 'POST accounts', [], { username: `${other}_b`, password, agreement: true });
+    await client.call('visitor', 'POST /oauth/revoke', [], { ...credentials, token: account.access_token });
   },
 
   async settings(client, handle) {

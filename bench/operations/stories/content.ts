@@ -75,9 +75,13 @@ export const contentStories: Readonly<Record<string, Story>> = {
     const { tracker } = await client.mutate('root', 'launchTracker', { track: ['sunset'] });
     await client.mutate('root', 'stopTracker', { id: tracker.id });
     // The account gets no notification, so nothing is sent to this address.
+    const endpoint = 'https://push.example/1';
     const keys = { p256dh: createECDH('prime256v1').generateKeys('base64url'), auth: randomBytes(16).toString('base64url') };
-    await client.mutate('newcomer', 'subscribeWebPush', { endpoint: 'https://push.example/1', ...keys, mentions: true, answers: true });
+    await client.mutate('newcomer', 'subscribeWebPush', { endpoint, ...keys, mentions: true, answers: true });
     await client.mutate('newcomer', 'unsubscribeWebPush');
+    await client.call('newcomer', 'POST push/subscription', [], { subscription: { endpoint, keys } });
+    await client.call('newcomer', 'PUT push/subscription', [], { data: { alerts: { mention: true } } });
+    for (const method of ['GET', 'DELETE']) await client.call('newcomer', `${method} push/subscription`);
   },
 
   async channels(client, user) {
