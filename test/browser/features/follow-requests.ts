@@ -62,4 +62,27 @@ export function privateAccounts(stage: () => Stage): void {
     await post.waitFor({ state: 'detached' });
     expect([...dunnock.complaints, ...thrush.complaints]).toEqual([]);
   });
+
+  test('a post that is opened from a timeline has no follow button until the page knows that its author is private', async () => {
+    const { system, windows } = stage();
+    const [url] = system.urls;
+    const [author, friend, reader] = await signUp(url, 'brambling', 'crossbill', 'twite');
+    await friend.act('repost', `id: "${(await author.post('Seeds by the gate')).id}"`);
+    await author.act('lockAccount');
+    for (const handle of ['crossbill', 'brambling']) await reader.act('follow', `handle: "${handle}"`);
+    await system.caughtUp();
+    const window = await windows.open();
+    await window.logInWithToken(url, reader.token);
+    await window.goto(url);
+    const time = window.getByRole('article', { name: 'Seeds by the gate' }).locator('.post-time');
+    await time.waitFor();
+    const thread = Promise.withResolvers<void>();
+    await window.route('**/graphql', (route) => thread.promise.then(() => route.continue()));
+    await time.click();
+    const post = window.getByRole('article', { name: 'Post by brambling' });
+    await post.waitFor();
+    expect(await post.locator('.follow').count()).toBe(0);
+    thread.resolve();
+    await post.getByText('Requested').waitFor();
+  });
 }

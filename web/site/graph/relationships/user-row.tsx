@@ -70,6 +70,8 @@ interface RelationButtonProps {
 export function RelationButton({ handle, relation }: RelationButtonProps) {
   const user = cachedUser(handle).value;
   if (!user || viewer.value?.handle === handle) return null;
+  // A post says too little about its author to choose between following and requesting.
+  if (relation === 'follow' && user.locked === undefined) return null;
   const { flag, on, off } = relation === 'follow' && needsFollowRequest(user) ? requestFor(user) : relations[relation];
   const text = user[flag] ? on : off;
   return (
