@@ -20,8 +20,11 @@ export const transactionOf = (page: Buffer) => uint64At(page, 8);
 export const typeOf = (page: Buffer) => page.readUInt16LE(18);
 export const damagedPage = (number: number) => new LogCorrupt(`page ${number} is damaged`);
 
-/** @throws {LogCorrupt} if the file ends too early, or the disk cannot read that part. */
-export function readBytes(fd: number, at: number, length: number, bytes: Buffer = Buffer.allocUnsafe(length)): Buffer {
+/**
+ * The result is not a part of Node's buffer pool, because a cached page would keep 16 times its size alive.
+ * @throws {LogCorrupt} if the file ends too early, or the disk cannot read that part.
+ */
+export function readBytes(fd: number, at: number, length: number, bytes: Buffer = Buffer.allocUnsafeSlow(length)): Buffer {
   try {
     if (readSync(fd, bytes, 0, length, at) === length) return bytes;
   } catch (cause) {
