@@ -1,12 +1,18 @@
 // Runs the bundled program. Compilation is a large part of startup, so a successful command saves V8's code cache next to the bundle.
 import { createRequire } from 'node:module';
-import { isSmallMachine } from './small-machine.js';
+import { isMemoryScarce, isSmallMachine } from './small-machine.js';
 
 const bundle = new URL('../dist/bundle/script.js', import.meta.url);
 const require = createRequire(bundle);
 // An ES import would eagerly load all exports, including streams and promises.
 const fs = require('node:fs');
 const args = process.argv.slice(2);
+
+if (isMemoryScarce) {
+  require('node:v8').setFlagsFromString('--optimize-for-size');
+  // A small buffer keeps its whole pool alive, which by default has 64 KB.
+  Buffer.poolSize = 8 * 1024;
+}
 
 // Use the ES modules for help, which needs few of them, and for source maps, which work only for code that Node loads itself.
 // A small machine uses them too, because the script keeps the whole program in memory, which costs a command 30 MB.

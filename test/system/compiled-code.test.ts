@@ -41,3 +41,15 @@ test('on a small machine, a command loads only the modules that it needs, and no
     output: expect.stringContaining('type Query'),
   });
 });
+
+test.each([
+  [512e6, 'pool 8192, original flags false'],
+  [1e9, `pool ${Buffer.poolSize}, original flags true`],
+])('a command trades speed for memory only below 700 MiB: %d bytes', async (bytes, expected) => {
+  const preload = `import { cachedDataVersionTag as tag } from 'node:v8';
+    process.constrainedMemory = () => ${bytes};
+    const original = tag();
+    process.once('exit', () => console.log('pool ' + Buffer.poolSize + ', original flags ' + (tag() === original)));`;
+  const env = { NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(preload).replaceAll("'", '%27')}` };
+  expect((await runStarling(['--help'], { env })).output).toContain(expected);
+});
