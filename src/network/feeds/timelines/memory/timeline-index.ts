@@ -2,6 +2,7 @@ import type { DomainEvent } from '../../../../events/event-types.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import { comparePositions, type Position } from '../../../../events/position.ts';
 import { isChannelId } from '../../../model/values/channel.ts';
+import { LargeSet } from '../../../../platform/collections/large-collections.ts';
 import type { PostRow } from '../../../model/rows/post-row.ts';
 import type { UserRow } from '../../../model/rows/user-row.ts';
 import { rowAfterEdit, type PostEdited } from '../../../content/edits/events.ts';
@@ -31,7 +32,7 @@ export class TimelineIndex {
   /** Imported history is not kept in memory, so PostgreSQL serves the later pages of these profiles and channels. */
   readonly ownersWithHistory = new Set<UserId>();
   /** The numbers of the users who have written in a channel. The index lists such a post only under its channel. */
-  readonly channelAuthors = new Set<number>();
+  readonly channelAuthors = new LargeSet<number>();
   readonly fetchedDates = new FetchedDates(this.relations);
   /** The generation of the tables that it was loaded from. A replay starts a new one. */
   readonly generation: string | undefined;

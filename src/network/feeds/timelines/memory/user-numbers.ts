@@ -7,7 +7,9 @@ const hyphen = 45;
 const letterA = 97;
 
 /** Enough for the viewers, authors and channels of the current requests, and small enough to stay in the CPU's cache. */
-const recentMax = 1_024;
+
+/** Mutable so that tests can lower it. */
+export const recentNumbers = { sizeMax: 1_024 };
 
 /**
  * Assigns consecutive integers, from 0, to user ids. A `Map` of strings would use more memory, and take three times as long to load
@@ -30,7 +32,7 @@ export class UserNumbers {
   of(id: UserId): number {
     let number = this.#recent.get(id);
     if (number !== undefined) return number;
-    if (this.#recent.size === recentMax) this.#recent.clear();
+    if (this.#recent.size >= recentNumbers.sizeMax) this.#recent.clear();
     this.#recent.set(id, (number = this.#parse(id)));
     return number;
   }

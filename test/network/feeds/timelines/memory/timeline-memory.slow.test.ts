@@ -9,6 +9,7 @@ import type { PostId } from '../../../../../src/network/model/values/post-id.ts'
 import { SlidingWindowCounters } from '../../../../../src/network/instance/rate-limits/sliding-window.ts';
 import { Entry } from '../../../../../src/network/feeds/timelines/entry.ts';
 import { toNewPostRow } from '../../../../../src/network/content/posts/new-row.ts';
+import { recentNumbers } from '../../../../../src/network/feeds/timelines/memory/user-numbers.ts';
 import { unpackedCache } from '../../../../../src/network/feeds/timelines/memory/entry-store.ts';
 import { NumberSets } from '../../../../../src/network/feeds/timelines/memory/number-sets.ts';
 import { entriesPerOwnerMax } from '../../../../../src/network/feeds/timelines/memory/entry-lists.ts';
@@ -107,9 +108,9 @@ test('NumberSets matches plain sets after random operations', () => {
 
 test('a gateway can hold more users than fit in one Map or Set', () => {
   const { keysMax } = part;
-  const { sizeMax } = unpackedCache;
-  onTestFinished(() => void ([part.keysMax, unpackedCache.sizeMax] = [keysMax, sizeMax]));
-  [part.keysMax, unpackedCache.sizeMax] = [10, 10];
+  const sizesMax = [unpackedCache.sizeMax, recentNumbers.sizeMax] as const;
+  onTestFinished(() => void ([part.keysMax, unpackedCache.sizeMax, recentNumbers.sizeMax] = [keysMax, ...sizesMax]));
+  [part.keysMax, unpackedCache.sizeMax, recentNumbers.sizeMax] = [10, 10, 10];
   const users = Array.from({ length: 50 }, (_, user) => user + 1);
   const { index, apply, largest } = watchCollections(() => populate(users));
   expect(largest).toBe(10);
@@ -145,6 +146,7 @@ function populate(users: readonly number[]) {
     apply(100 + user, { type: 'AccountDeleted' });
     mutedWords.apply([{ user: idOf(user), event: { type: 'WordMuted', word: 'cats', until: null } }], at(user));
     counters.add(idOf(user), 1);
+    index.addChannelAuthor(idOf(user));
   }
   return { index, apply };
 }
