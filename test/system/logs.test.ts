@@ -50,8 +50,8 @@ test('logs contain no handle, name, text, password, token, command id or IP addr
   await database.query({ text: `alter table ${liveSchema}.posts add constraint refused check (text not like '${marker}%') not valid` });
   await database.query({ text: `alter table ${liveSchema}.users rename column bio to biography` });
   await database.close();
-  // Query Ben, because Ann has been cached since she posted.
-  expect(await codes(`{ user(handle: "${marker}_ben") { bio } }`)).toEqual(['INTERNAL']);
+  // Ann and Ben are cached.
+  expect(await codes(`{ user(handle: "${marker}_cy") { bio } }`)).toEqual(['INTERNAL']);
   expect((await request(post('refused'))).data).toMatchObject({ createPost: { post: null, userErrors: [] } });
   const postgres = (await postgresPidOf(data))!;
   process.kill(postgres, 'SIGKILL');

@@ -1,3 +1,4 @@
+import { depths } from '../../../src/network/feeds/timelines/hydration/viewer-row.ts';
 import { measureDatabaseCost, totalCost, type DatabaseCost } from '../database-cost.ts';
 import { channelSearchProbes } from './channel-search.ts';
 import { createOwners, growCollections } from './collections.ts';
@@ -82,7 +83,9 @@ async function measureProbe(site: Site, probe: Probe): Promise<DatabaseCost> {
   const costs: DatabaseCost[] = [];
   try {
     const read = probe.isWrite ? undefined : await probe.prepare(site);
-    while (costs.length < (read ? 2 : 3)) costs.push(await measureDatabaseCost(site, read ?? (await probe.prepare(site))));
+    // A viewer's cached row grows by one step for each request that needs more of it.
+    const repetitions = read ? (probe.caches ? depths.length + 1 : 2) : 3;
+    while (costs.length < repetitions) costs.push(await measureDatabaseCost(site, read ?? (await probe.prepare(site))));
   } catch (cause) {
     throw new Error(`cannot measure "${probe.name}" with ${site.size} items`, { cause });
   }
