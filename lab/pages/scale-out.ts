@@ -22,7 +22,7 @@ export const scaleOut: LabPage = {
     `posts --gateways 1 --actors 1,2,4 --actor-cpu 5 --hosts 1 --rate 1000 --in-flight 16 --warm-up 3000 ${shared}`,
   ],
   setting: [
-    'Two experiments show what you gain from each kind of node. In both, 120 users connect over loopback, and CPU limits simulate small machines after a warm-up at full speed. The projection node, NATS and PostgreSQL have no limit.',
+    'In two experiments, 120 users connect over loopback, and CPU limits simulate small machines after a warm-up at full speed. The projection node, NATS and PostgreSQL have no limit.',
     'In the first (`mix`), the gateways are the bottleneck: the users mostly read, and each gateway and actor node gets a tenth of a core. In the second (`posts`), the actor nodes are the bottleneck: the users only post, each actor node gets a twentieth of a core, and the gateway has no limit. The warm-up and the actions in flight count per gateway in the first experiment, and per actor node in the second.',
     'Each configuration [runs three times](README.md#repeat-runs). The figures are medians, with the range in parentheses. CPU use is a share of the limit, or of one core for the gateway that has none. A run is saturated if the gateways or the actor nodes use at least 90% of their limit, while the machine and every other part use at most 80% of their cores.',
   ].join('\n\n'),
