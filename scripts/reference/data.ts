@@ -81,6 +81,40 @@ const files = [
   ['`moved`', 'Keeps [the source of a move](../running/cluster.md#move-a-site-into-a-cluster) from starting'],
 ];
 
+const erased = [
+  [
+    'Deletes a post, direct message or record',
+    'Its text and earlier versions, images, alt text, poll, structured data, topics and external id',
+  ],
+  [
+    'Replaces or removes something else',
+    'The former name, bio, user data, profile image, email address, password hash, passkey, list title, filter, muted word, followed hashtag, private note or invitation',
+  ],
+  [
+    'Deletes a channel',
+    "Its name, description, picture and external id, and the reasons that its managers gave for removing posts. Its posts remain their authors' to delete.",
+  ],
+  [
+    'Deletes their account',
+    'All of the above, their external id, trackers and sessions, and whom or what they followed, liked, reposted, bookmarked, muted and voted for',
+  ],
+];
+
+const notErased = [
+  '- The username, so that nobody else can take it.',
+  '- Ids. Those of some imported posts are hashes, so someone who has the original post could confirm that it was imported.',
+  '- A hash of each external id that [a migration](../building/migration-rows.md#updates) has seen, so that a later pass does not bring the data back.',
+  '- The time and type of every action, the shape of threads, who wrote to whom, blocks, accepted followers, the roles that users had in channels, and who invited the members whose accounts still exist.',
+  "- What other users wrote or did, including mentions of the person and follows of their account. Private notes and moderators' notes about the account are erased.",
+  "- A manager's reason for removing a post, until the post is restored, or its author's account or the channel is deleted.",
+  '- Reports and moderation decisions with their reasons, hashtags that staff removed from the trends, and the evidence that an open report or a possible appeal needs.',
+  '- While an account exists: the follows and likes that it has undone, and a former email address for the seven days in which the change can be undone.',
+  "- A rejected applicant's username and credential hashes, for 90 days.",
+  '- Images that were uploaded but not yet posted when the database was lost. Their owner is unknown, so the command asks you to delete them.',
+  "- The site's former names and rules, which decisions cite, and former domain rules with their comments. Its former description, contact and privacy text are erased.",
+  '- The names and URLs of apps, and the collection names of records.',
+];
+
 const memory = [
   ['Actor state, including recent `commandId` values', 'Loaded from a snapshot and the log when the user next sends a command'],
   ['Timelines, and caches of posts, users and sessions', 'Reloaded from PostgreSQL, which serves the queries in the meantime'],
@@ -139,8 +173,12 @@ export function dataPage(): string {
       '- If a remote account blocked a member while it was suspended here, that block is lost.',
     ].join('\n'),
     'If the previous database still exists, start with it instead. Restoring a backup also brings the state tables back, but discards every change since that backup.',
-    'After an upgrade, some settings can exist only in the database [until they are migrated](../running/older-releases.md#settings-from-version-020-and-earlier). The same applies to an email address, invitation or app that changes while the log is unavailable. `starling status` warns you in both cases.',
+    'After an upgrade, some settings can exist only in the database [until they are migrated](../running/upgrading.md#settings-from-version-020-and-earlier). The same applies to an email address, invitation or app that changes while the log is unavailable. `starling status` warns you in both cases.',
     'Gateways rebuild the records of posted images from the log and the media store, and compute new checksums from the existing files. Files that were uploaded but never posted remain in the store; `starling verify --media` lists them.',
+    '## What an erasure removes',
+    table(['When a user', 'An [erasure](../running/erasure.md) removes'], erased),
+    'Starling keeps the following:',
+    notErased.join('\n'),
     '## Data directory',
     'The data directory is `./data` unless you set `--data`.',
     table(['Path', 'Contents'], files),

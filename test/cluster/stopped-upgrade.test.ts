@@ -17,7 +17,7 @@ import { tempDir } from '../support/temp-dir.ts';
 import { chooseSettings, readSettings } from '../support/user-settings.ts';
 import { eventually } from '../support/wait-for.ts';
 
-// Follows "Upgrade an older cluster" in docs/running/older-releases.md with real releases. Version 0.5.0 is the newest that is refused, and
+// Follows "Upgrade an older cluster" in docs/running/upgrading.md with real releases. Version 0.5.0 is the newest that is refused, and
 // 0.2.0 is the last that kept settings only in the database.
 
 const versions = ['0.2.0', '0.3.0', '0.4.0', '0.5.0'] as const;
