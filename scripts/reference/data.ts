@@ -103,7 +103,7 @@ const erased = [
 const notErased = [
   '- The username, so that nobody else can take it.',
   '- Ids. Those of some imported posts are hashes, so someone who has the original post could confirm that it was imported.',
-  '- A hash of each external id that [a migration](../building/migration-rows.md#updates) has seen, so that a later pass does not bring the data back.',
+  '- A hash of each external id that [a migration](../building/migration-rows.md#deleted-rows) has seen, so that a later pass does not bring the data back.',
   '- The time and type of every action, the shape of threads, who wrote to whom, blocks, accepted followers, the roles that users had in channels, and who invited the members whose accounts still exist.',
   "- What other users wrote or did, including mentions of the person and follows of their account. Private notes and moderators' notes about the account are erased.",
   "- A manager's reason for removing a post, until the post is restored, or its author's account or the channel is deleted.",

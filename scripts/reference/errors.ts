@@ -18,8 +18,8 @@ const requestErrors: Readonly<Record<ErrorCode, readonly [cause: string, remedy:
     'Start again without it.',
   ],
   CURSOR_TOO_OLD: [
-    `A resumed subscription has missed more than ${limits.resumeEntriesMax.toLocaleString('en')} entries.`,
-    'Query the list again, and subscribe from its newest cursor.',
+    `A resumed subscription has missed more than ${limits.resumeEntriesMax.toLocaleString('en')} entries, or the ranking of a feed or of the best replies has expired.`,
+    'Query the list again without the cursor. For a subscription, then subscribe from the newest cursor.',
   ],
   FORBIDDEN: [
     'The credentials do not allow the operation. For example, it requires a staff role, a server key or a token scope.',
