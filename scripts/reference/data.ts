@@ -102,6 +102,7 @@ const erased = [
 
 const notErased = [
   '- The username, so that nobody else can take it.',
+  '- The earlier text of a post that was edited or updated by a migration, until the post is deleted.',
   '- Ids. Those of some imported posts are hashes, so someone who has the original post could confirm that it was imported.',
   '- A hash of each external id that [a migration](../building/migration-rows.md#deleted-rows) has seen, so that a later pass does not bring the data back.',
   '- The time and type of every action, the shape of threads, who wrote to whom, blocks, accepted followers, the roles that users had in channels, and who invited the members whose accounts still exist.',
@@ -110,7 +111,7 @@ const notErased = [
   '- Reports and moderation decisions with their reasons, hashtags that staff removed from the trends, and the evidence that an open report or a possible appeal needs.',
   '- While an account exists: the follows and likes that it has undone, and a former email address for the seven days in which the change can be undone.',
   "- A rejected applicant's username and credential hashes, for 90 days.",
-  '- Images that were uploaded but not yet posted when the database was lost. Their owner is unknown, so the command asks you to delete them.',
+  '- Images that were uploaded but not yet posted when the database was lost. Their owner is unknown, so `starling erase` asks you to delete them.',
   "- The site's former names and rules, which decisions cite, and former domain rules with their comments. Its former description, contact and privacy text are erased.",
   '- The names and URLs of apps, and the collection names of records.',
 ];
