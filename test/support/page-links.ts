@@ -8,14 +8,16 @@ export const readPage = (path: string) => readFileSync(join(root, path), 'utf8')
 
 const untrackedFolders = /^(\.git|\.cache|dist|coverage|lab-results|data(-.*)?|(.*\/)?node_modules)$/;
 
-/** Lists every Markdown file of the repository. It does not use git, because the tests also run without it. */
-export function findPages(folder = ''): string[] {
+/** Lists the files of the repository. It does not use git, because the tests also run without it. */
+export function findFiles(folder = ''): string[] {
   return readdirSync(join(root, folder), { withFileTypes: true }).flatMap((entry) => {
     const path = join(folder, entry.name);
-    if (entry.isDirectory()) return untrackedFolders.test(path) ? [] : findPages(path);
-    return path.endsWith('.md') ? [path] : [];
+    if (entry.isDirectory()) return untrackedFolders.test(path) ? [] : findFiles(path);
+    return [path];
   });
 }
+
+export const findPages = (folder = ''): string[] => findFiles(folder).filter((path) => path.endsWith('.md'));
 
 /** Returns the relative links whose file or heading does not exist. */
 export function brokenLinks(page: string, text = readPage(page)): string[] {
@@ -31,6 +33,13 @@ export function missingPaths(text: string): string[] {
   return [...text.matchAll(/`((?:src|test|docs|docker|deploy|scripts|examples|web|lab|bench)\/[\w./-]+)`/g)]
     .map(([, path]) => path!)
     .filter((path) => !createdByTheReader.test(path) && !existsSync(join(root, path)));
+}
+
+/** Returns the references to the manual in a source file whose page or section does not exist. A section is written as `"Title" in PAGE`. */
+export function brokenReferences(text: string): string[] {
+  return [...text.matchAll(/(?:"([^"\\\n]+)\\?" in )?(?<![\w/])(docs\/[\w/.-]+\.md)/g)]
+    .filter(([, title, page = '']) => !existsSync(join(root, page)) || (title && !readPage(page).includes(`# ${title}\n`)))
+    .map(([reference]) => reference);
 }
 
 /** Returns the pages that a reader can reach by following links from `start`. */

@@ -1,5 +1,14 @@
 import { expect, test } from 'vitest';
-import { anchorsOf, brokenLinks, findPages, missingPaths, reachablePages, readPage } from '../support/page-links.ts';
+import {
+  anchorsOf,
+  brokenLinks,
+  brokenReferences,
+  findFiles,
+  findPages,
+  missingPaths,
+  reachablePages,
+  readPage,
+} from '../support/page-links.ts';
 
 const pages = findPages();
 
@@ -16,6 +25,16 @@ test('every page is reachable from the index of the manual', () => {
   const reachable = reachablePages('docs/README.md');
   expect(pages).toContain('web/README.md');
   expect(pages.filter((page) => !reachable.has(page))).toEqual([]);
+});
+
+test('the pages and sections that errors, --help, alerts and comments name exist', () => {
+  const files = ['.ci', 'bin', 'deploy', 'docker', 'examples', 'lab', 'src'].flatMap((folder) => findFiles(folder));
+  expect(files.flatMap((file) => brokenReferences(readPage(file)).map((reference) => `${file}: ${reference}`))).toEqual([]);
+});
+
+test('the reference check detects missing pages and sections', () => {
+  const text = 'See docs/missing.md, "Glossary" in docs/glossary.md, and "Missing" in docs/glossary.md.';
+  expect(brokenReferences(text)).toEqual(['docs/missing.md', '"Missing" in docs/glossary.md']);
 });
 
 test('the link check detects missing files and headings', () => {
