@@ -16,6 +16,9 @@ const countEvents = ({ events }: ErasureSummary): string =>
     'event',
   );
 
+const earlierCopies =
+  'Earlier backups and copies. Make a new backup, and delete the old ones. A continuous backup does both by itself, but delete its folders from before a restore or a recovery.';
+
 export function describeErasure(report: ErasureReport): string[] {
   const { images, seconds, pausedMs, remains } = report;
   return [
@@ -23,9 +26,7 @@ export function describeErasure(report: ErasureReport): string[] {
     ...describeDetails(report),
     '',
     'Not erased:',
-    ...['Earlier backups and copies. Make a new backup, and delete the old ones. A continuous backup does both by itself.', ...remains].map(
-      (sentence) => `  ${sentence}`,
-    ),
+    ...[earlierCopies, ...remains].map((sentence) => `  ${sentence}`),
   ];
 }
 
