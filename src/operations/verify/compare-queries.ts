@@ -3,7 +3,7 @@ import type { PostId } from '../../network/model/values/post-id.ts';
 import { comparePositions, packPosition, type Position } from '../../events/position.ts';
 import { limits } from '../../config/limits.ts';
 import { readUserLists } from '../../network/graph/relationships/user-lists.ts';
-import { readBarePage } from '../../network/feeds/notifications/queries.ts';
+import { readNotifications } from '../../network/feeds/notifications/queries.ts';
 import { readHomeTimeline, wholeHome } from '../../network/feeds/timelines/home.ts';
 import type { Queryable } from '../../projections/postgres/database.ts';
 import { compareMemory } from './compare-memory.ts';
@@ -66,9 +66,9 @@ async function readHomeEntries(db: Queryable, logId: LogId, viewer: Viewer) {
 /** Returns how many were compared. */
 async function compareNotifications({ live, rebuilt, log, findings }: Comparison, { id, handle }: Viewer): Promise<number> {
   const read = async (db: Queryable) =>
-    (await readBarePage(db, log.id, id, firstPage)).rows.map(
+    (await readNotifications(db, log.id, id, firstPage)).rows.map(
       ({ kind, actor, postId, position }) =>
-        `notifications of ${handle}: ${kind} by ${actor}${postId ? ` of ${postId}` : ''} at ${packPosition(position)}`,
+        `notifications of ${handle}: ${kind} by ${actor.id}${postId ? ` of ${postId}` : ''} at ${packPosition(position)}`,
     );
   const [actual, missing] = [await read(live), new Set(await read(rebuilt))];
   for (const what of actual) if (!missing.delete(what)) findings.addFault('notifications', `${what}: unexpected or duplicated`);
