@@ -8,7 +8,7 @@ import { startActorHost } from '../src/actors/runtime/host.ts';
 import { createMemorySnapshots } from '../src/actors/snapshots/snapshots.ts';
 import type { EventLog, ExpectedVersion } from '../src/events/event-log.ts';
 import type { UserEvent } from '../src/events/event-types.ts';
-import { newCommandId, parseHandle, userIdOf, userStreamOf, type CommandId, type UserId } from '../src/events/ids.ts';
+import { newCommandId, parseAccountKey, userIdOf, userStreamOf, type CommandId, type UserId } from '../src/events/ids.ts';
 import { newPostId } from '../src/network/model/values/post-id.ts';
 import { createMemoryLog } from '../src/events/memory-log.ts';
 import { silentLogger } from '../src/platform/logger.ts';
@@ -124,7 +124,7 @@ function createWorld(names: readonly string[]) {
     heads.set(userId, await log.append(userStreamOf(userId), heads.get(userId) ?? 'no-stream', commit));
   }
 
-  const handles = names.map((name) => parseHandle(name)!);
+  const handles = names.map((name) => parseAccountKey(name)!);
   const users = handles.map((handle) => userIdOf(handle, log.namespace));
   const registered = (async () => {
     for (const [n, handle] of handles.entries())

@@ -3,7 +3,7 @@ import { userIdOf, type UserId } from '../src/events/ids.ts';
 import { deriveChannelId } from '../src/network/model/values/channel.ts';
 import { newPostId } from '../src/network/model/values/post-id.ts';
 import type { Node } from '../src/node/node.ts';
-import type { Handle } from '../src/platform/handle.ts';
+import type { AccountKey } from '../src/platform/handle.ts';
 
 export interface ChannelSite {
   /** The ids of a channel with ten members and of the large one. The `writers` are members of both. */
@@ -17,7 +17,7 @@ export interface ChannelSite {
 
 const [sources, postsPerSource, readers, concurrency] = [20, 50, 100, 128];
 
-const handles = (prefix: string, count: number) => Array.from({ length: count }, (_, index) => `${prefix}${index}` as Handle);
+const handles = (prefix: string, count: number) => Array.from({ length: count }, (_, index) => `${prefix}${index}` as AccountKey);
 
 /** Fills an empty system. Every channel is private. */
 export async function addChannels(
@@ -25,7 +25,7 @@ export async function addChannels(
   { memberCount, texts }: { memberCount: number; texts: readonly string[] },
 ): Promise<ChannelSite> {
   const { namespace } = node.log;
-  const idOf = (handle: Handle) => userIdOf(handle, namespace);
+  const idOf = (handle: AccountKey) => userIdOf(handle, namespace);
   async function send(user: UserId, command: Command): Promise<void> {
     const { reply } = await node.commands.send(user, command, {});
     if (reply.outcome !== 'accepted') throw new Error(`a command was not accepted: ${JSON.stringify(reply)}`);
@@ -37,7 +37,7 @@ export async function addChannels(
     };
     await Promise.all(Array.from({ length: concurrency }, work));
   }
-  async function createChannel(name: string, joining: readonly Handle[]): Promise<UserId> {
+  async function createChannel(name: string, joining: readonly AccountKey[]): Promise<UserId> {
     const id = deriveChannelId(name, namespace);
     await send(id, { type: 'CreateChannel', profile: { name }, access: 'APPROVAL', posting: 'MEMBERS' });
     await forEach(joining.map(idOf), async (userId) => {

@@ -114,9 +114,9 @@ const handlers = {
 
   async register({ count }: { count: number }): Promise<void> {
     const { commands, log, users } = connection();
-    const { parseHandle, userIdOf } = await built('dist/events/ids.js');
+    const { parseAccountKey, userIdOf } = await built('dist/events/ids.js');
     await runConcurrently(count, 64, async (index) => {
-      const handle = parseHandle(`bench_${index}`)!;
+      const handle = parseAccountKey(`bench_${index}`)!;
       const userId = userIdOf(handle, log.namespace);
       const { reply: answer } = await commands.send(userId, { type: 'RegisterUser', handle, name: handle, passwordHash: '!' });
       if (answer.outcome !== 'accepted') throw new Error(`register: ${answer.outcome}`);

@@ -3,7 +3,7 @@ import { systemClock } from '../src/platform/clock.ts';
 import type { RecordedCommit } from '../src/events/event-log.ts';
 import type { DomainEvent } from '../src/events/event-types.ts';
 import { newLogId, newNamespace, userIdOf, userStreamOf, type CommandId, type UserId } from '../src/events/ids.ts';
-import type { Handle } from '../src/platform/handle.ts';
+import type { AccountKey } from '../src/platform/handle.ts';
 import { hashPassword } from '../src/gateway/sessions/passwords.ts';
 import { silentLogger } from '../src/platform/logger.ts';
 import { newPostId, type PostId } from '../src/network/model/values/post-id.ts';
@@ -13,7 +13,7 @@ import { seededRandom, type Random } from '../src/platform/random.ts';
 // follow p0.
 
 export const generatedPassword = 'correct horse';
-export const generatedHandle = (rank: number) => `p${rank}` as Handle;
+export const generatedHandle = (rank: number) => `p${rank}` as AccountKey;
 
 /** Mean activity per user. */
 const perUser = { follows: 6.6, posts: 3.3, reactions: 0.8 };

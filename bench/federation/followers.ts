@@ -1,5 +1,5 @@
 import type { Command } from '../../src/actors/decider.ts';
-import { parseHandle, userIdOf, type UserId } from '../../src/events/ids.ts';
+import { parseAccountKey, userIdOf, type UserId } from '../../src/events/ids.ts';
 import type { Document } from '../../src/network/federation/protocol/document.ts';
 import { readActor } from '../../src/network/federation/stores/actors/document.ts';
 import type { LocalNode } from '../../src/operations/run-node.ts';
@@ -19,7 +19,7 @@ export async function addRemoteFollowers(
   { commands, log }: LocalNode['node'],
   { handle, documents, mutual }: RemoteFollowers,
 ): Promise<void> {
-  const [localId, remaining] = [userIdOf(parseHandle(handle)!, log.namespace), documents.entries()];
+  const [localId, remaining] = [userIdOf(parseAccountKey(handle)!, log.namespace), documents.entries()];
   async function send(userId: UserId, command: Command): Promise<void> {
     const { reply } = await commands.send(userId, command);
     if (reply.outcome !== 'accepted') throw new Error(`${command.type} failed: ${JSON.stringify(reply)}`);

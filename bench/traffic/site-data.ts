@@ -62,7 +62,7 @@ export async function readSiteData({ readSide, log }: Node): Promise<SiteData> {
     notifications: await rows(`
       select ${number}, recipient, kind, actor, ${post('about')}, notified_at::float8 as "createdAt" from ${live}.notifications
       union all select place + ${first}, recipient, 'MENTION', author_id, place + ${first}, created_at from ${live}.posts
-        join (select post_id, id as recipient from ${live}.mentions join ${live}.users using (handle) where not silent) named on post_id = id
+        join (select post_id, id as recipient from ${live}.mentions join ${live}.users using (user_key) where not silent) named on post_id = id
         where recipient <> author_id and recipient is distinct from parent_author_id
       order by number`),
   };

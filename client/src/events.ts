@@ -341,7 +341,7 @@ interface EventData {
   };
   /** The account was created. It is public, and has an empty bio and no images. */
   'user.created': {
-    /** The handle, which never changes. */
+    /** The handle. */
     readonly handle: string;
     /** The display name. */
     readonly name: string;

@@ -1,7 +1,7 @@
 import { accept, createDecider, defineCommand, reject, type ActorState, type CommandOf } from '../../src/actors/decider.ts';
 import { defineEvent, engineEvents, type EventOf } from '../../src/events/event-types.ts';
 import { field } from '../../src/events/fields.ts';
-import { parseHandle, userIdOf } from '../../src/events/ids.ts';
+import { parseAccountKey, userIdOf } from '../../src/events/ids.ts';
 import { sendCommand } from '../../src/gateway/send-command.ts';
 import type { GatewayContext } from '../../src/gateway/context.ts';
 import { badUserInput } from '../../src/gateway/errors.ts';
@@ -43,7 +43,7 @@ const Query = {
 };
 const Mutation = {
   async join(_: unknown, input: { name: string }, context: GatewayContext) {
-    const name = parseHandle(input.name);
+    const name = parseAccountKey(input.name);
     if (name === undefined) throw badUserInput('A name can contain only letters, digits and underscores.');
     const result = await sendCommand(context, { type: 'Join', name }, undefined, userIdOf(name, context.services.namespace));
     return result.accepted ? 'welcome' : result.rejection;

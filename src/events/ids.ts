@@ -3,10 +3,10 @@ import type { Clock } from '../platform/clock.ts';
 import { limits } from '../config/limits.ts';
 import type { Random } from '../platform/random.ts';
 import type { Branded } from '../platform/branded.ts';
-import type { Handle } from '../platform/handle.ts';
+import type { AccountKey, Handle } from '../platform/handle.ts';
 
 /**
- * The UUIDv5 of a handle in the log's namespace. A handle therefore determines a stream, and the first user to register it owns that
+ * The UUIDv5 of an account's key in the log's namespace. A key therefore determines a stream, and the first user to register it owns that
  * stream.
  */
 export type UserId = Branded<string, 'UserId'>;
@@ -21,7 +21,7 @@ export type LogId = Branded<string, 'LogId'>;
 const uuid = /^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$/;
 const uuid7 = /^[0-9a-f]{8}-[0-9a-f]{4}-7[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}$/;
 const userStream = /^user-([0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12})$/;
-const handlePattern = new RegExp(`^[A-Za-z0-9_]{1,${limits.handleLengthMax}}$`);
+const keyPattern = new RegExp(`^[A-Za-z0-9_]{1,${limits.handleLengthMax}}$`);
 // Control characters are excluded because command ids appear in logs and metadata.
 const commandIdPattern = new RegExp(`^[^\\p{C}]{1,${limits.commandIdLengthMax}}$`, 'u');
 
@@ -31,10 +31,10 @@ export const runsStream = 'runs' as StreamName;
 export const rewindsStream = 'rewinds' as StreamName;
 
 /**
- * Returns the lowercase handle, or undefined if it is invalid. Validates first, because lowercasing turns the Kelvin sign into an ASCII k.
+ * Returns the lowercase key, or undefined if it is invalid. Validates first, because lowercasing turns the Kelvin sign into an ASCII k.
  */
-export function parseHandle(text: string): Handle | undefined {
-  return handlePattern.test(text) ? (text.toLowerCase() as Handle) : undefined;
+export function parseAccountKey(text: string): AccountKey | undefined {
+  return keyPattern.test(text) ? (text.toLowerCase() as AccountKey) : undefined;
 }
 
 export function parseUserId(text: string): UserId | undefined {
@@ -53,9 +53,14 @@ export function parseLogId(text: string): LogId | undefined {
   return uuid.test(text) ? (text as LogId) : undefined;
 }
 
-/** Derives a user's id from the handle and `EventLog.namespace`. */
-export function userIdOf(handle: Handle, namespace: string): UserId {
-  return uuidV5(handle, namespace) as UserId;
+/** Derives a user's id from their key and `EventLog.namespace`. */
+export function userIdOf(key: AccountKey, namespace: string): UserId {
+  return uuidV5(key, namespace) as UserId;
+}
+
+/** The id that an account with this handle as its key has or would have. It identifies the name, which may lead to another account. */
+export function nameIdOf(handle: Handle, namespace: string): UserId {
+  return userIdOf(handle as AccountKey, namespace);
 }
 
 /** Derives the id of something that a command creates, so that a retry arrives at the same id. */

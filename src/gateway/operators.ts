@@ -1,5 +1,5 @@
 import type { Handle } from '../platform/handle.ts';
-import { userIdOf, type UserId } from '../events/ids.ts';
+import { nameIdOf, type UserId } from '../events/ids.ts';
 import { serverMessage } from '../i18n/server-message.ts';
 import { apiError } from './errors.ts';
 
@@ -14,9 +14,9 @@ export class Operators {
   #named: readonly UserId[];
 
   constructor(handles: readonly Handle[] | 'everybody', namespace: string, formerHandles: readonly Handle[] = []) {
-    this.#former = formerHandles.map((handle) => userIdOf(handle, namespace));
+    this.#former = formerHandles.map((handle) => nameIdOf(handle, namespace));
     this.#isDashboardPublic = handles === 'everybody';
-    this.#configured = handles === 'everybody' ? [] : handles.map((handle) => userIdOf(handle, namespace));
+    this.#configured = handles === 'everybody' ? [] : handles.map((handle) => nameIdOf(handle, namespace));
     this.#named = this.#eligible = this.#configured;
   }
 

@@ -19,6 +19,7 @@ import { moveErrorTexts } from './catalogue/server/move-errors.ts';
 import { federationErrorTexts } from './catalogue/server/federation-errors.ts';
 import { channelErrorTexts } from './catalogue/server/channel-errors.ts';
 import { channelArrivalErrorTexts } from './catalogue/server/channel-arrival-errors.ts';
+import { handleErrorTexts } from './catalogue/server/handle-errors.ts';
 
 /** The messages that the APIs send in English and that clients translate. Their ids and parameter names are public, so never change them. */
 export const serverTexts = {
@@ -27,6 +28,7 @@ export const serverTexts = {
   ...clipErrorTexts,
   ...directMessageErrorTexts,
   ...groupErrorTexts,
+  ...handleErrorTexts,
   ...generalErrorTexts,
   ...importErrorTexts,
   ...loginErrorTexts,

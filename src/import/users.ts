@@ -1,5 +1,5 @@
 import type { Handle } from '../platform/handle.ts';
-import { parseHandle, userIdOf, type UserId } from '../events/ids.ts';
+import { parseAccountKey, userIdOf, type UserId } from '../events/ids.ts';
 import { parseHandleInput } from '../network/model/lookups.ts';
 import { isMissing } from '../text/cells.ts';
 
@@ -62,11 +62,11 @@ export function invalidUserMessage(cell: string | undefined, naming: Naming): st
   const quoted = quote(name);
   if (isRounded(name)) return roundedNumberMessage(name);
   if (isMissing(name)) {
-    const advice = naming === 'handles' && parseHandle(name) !== undefined ? `, or write "@${name}" if it is a handle` : '';
+    const advice = naming === 'handles' && parseAccountKey(name) !== undefined ? `, or write "@${name}" if it is a handle` : '';
     return `${quoted} is a placeholder for a missing value: remove the rows that have no user${advice}`;
   }
   if (naming === 'handles') return `${quoted} is not a valid handle: use 1 to 30 characters from a-z, 0-9 and _`;
-  if (parseHandle(name) === undefined || detectNaming(name) === 'numbers')
+  if (parseAccountKey(name) === undefined || detectNaming(name) === 'numbers')
     return `expected a whole number without leading zeros, but found ${quoted}`;
   return `this file identifies users by number, but ${quoted} is not a number. If the numbers are handles, write "@" before the first one`;
 }

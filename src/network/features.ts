@@ -19,6 +19,7 @@ export { smallCommunityFeature } from './instance/small-community/feature.ts';
 export { accountsFeature } from './identity/accounts/feature.ts';
 export { emailFeature } from './identity/email/feature.ts';
 export { externalUsersFeature } from './identity/external-users/feature.ts';
+export { handlesFeature } from './identity/handles/feature.ts';
 export { oauthFeature } from './identity/oauth/feature.ts';
 export { oidcFeature } from './identity/oidc/feature.ts';
 export { passkeysFeature } from './identity/passkeys/feature.ts';

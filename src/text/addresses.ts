@@ -1,7 +1,8 @@
 import { parseUrl } from './parse-url.ts';
 import { textParts, type TextPart } from './text-parts.ts';
+import { normalizeHandle } from './handles.ts';
 
-// A remote user's handle is their address, `name@host`. Like a local handle it never passes to anyone else, so a second account with the same
+// A remote user's handle is their address, `name@host`. It never passes to anyone else, so a second account with the same
 // address gets the handle `name~2@host`.
 
 export const addressLengthMax = 400;
@@ -35,14 +36,20 @@ export function normalizeHost(input: string): string | undefined {
 }
 
 const addressInText =
-  /(?<![\p{Cased}\d_/@])@[\p{L}\p{N}_][\p{L}\p{M}\p{N}_.-]{0,99}(?:~\d{1,2})?@[\p{Cased}\d-]{1,63}(?:\.[\p{Cased}\d-]{1,63}){0,10}(?::\d{1,5})?/gu;
+  /(?<![\p{Cased}\d_/@])@[\p{L}\p{N}_][\p{L}\p{M}\p{N}_.-]{0,99}(?:~\d{1,2})?@[\p{Cased}\d-]{1,63}(?:\.[\p{Cased}\d-]{1,63}){0,10}(?::\d{1,5})?/u;
 
-/** Like `textParts`, but `@name@host` is a mention too if `isKnown` accepts its handle. */
+/** It ends where `textParts` ends a mention. */
+const dottedInText =
+  /(?<![\p{Cased}\d_/@])(?<![\p{L}\p{M}\p{N}_][$%&*+=^~-]{1,8})@\w{1,28}(?:\.\w{1,28}){1,14}(?![\p{Cased}\u0300-\u036f\w@]|[.\-\u2010\u2011][\p{L}\p{N}_]|:\/\/)/u;
+
+const longMentions = new RegExp(`(?<address>${addressInText.source})|${dottedInText.source}`, 'gu');
+
+/** Like `textParts`, but `@name@host` and `@ann.smith`, which could be a domain, are mentions too if `isKnown` accepts their handle. */
 export function textPartsWithAddresses(text: string, isKnown: (handle: string) => boolean): TextPart[] {
   const parts: TextPart[] = [];
   let end = 0;
-  for (const { 0: found, index } of text.includes('@') ? text.matchAll(addressInText) : []) {
-    const handle = normalizeAddress(found);
+  for (const { 0: found, index, groups } of text.includes('@') ? text.matchAll(longMentions) : []) {
+    const handle = groups!['address'] ? normalizeAddress(found) : normalizeHandle(found);
     if (handle === undefined || !isKnown(handle) || /\/\/\S*$/.test(text.slice(Math.max(0, index - 200), index))) continue;
     parts.push(...textParts(text.slice(end, index)), { type: 'mention', text: found, handle });
     end = index + found.length;

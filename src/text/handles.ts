@@ -1,5 +1,8 @@
 /** Do not use the flags `i` and `u` together here: they would match the Kelvin sign as a k. */
-const handle = /^[A-Za-z0-9_]{1,30}$/;
+const handle = /^(?=.{1,30}$)\w+(?:\.\w+)*$/;
+
+/** The name of the actor that represents the server itself. */
+export const serverActorName = 'instance.actor';
 
 /** Longer input is rejected early, because trimming it takes quadratic time. */
 const inputLengthMax = 100;
@@ -17,5 +20,5 @@ export function normalizeHandle(input: string): string | undefined {
     .replaceAll(padding, '')
     .replaceAll(fullWidth, (letter) => letter.normalize('NFKC'))
     .replace(/^@/, '');
-  return handle.test(plain) ? plain.toLowerCase() : undefined;
+  return handle.test(plain) && plain.toLowerCase() !== serverActorName ? plain.toLowerCase() : undefined;
 }

@@ -30,7 +30,7 @@ const handleLetter = String.raw`[A-Za-z0-9_\uff21-\uff3a\uff41-\uff5a\uff10-\uff
 const nameLetter = String.raw`\p{Cased}\u0300-\u036f0-9_\uff10-\uff19\uff3f`;
 /** Invisible characters from pasted text, which do not end a name. */
 const invisible = String.raw`[\u00ad\u200c\u200d\u2060]`;
-/** Other systems allow dots and hyphens in a name, so "@ann.smith" is somebody other than "ann". */
+/** A name can have dots, and elsewhere hyphens, so "@ann.smith" is somebody other than "ann". */
 const nameGoesOn = String.raw`[.\-\u2010\u2011\uff0d\uff0e]${invisible}?[\p{L}\p{N}_]`;
 
 /** Matches `sign` unless it follows `before`. A preceding slash usually indicates a URL path, but "#rock/#pop" is still two hashtags. */

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { userIdOf } from '../../src/events/ids.ts';
-import type { Handle } from '../../src/platform/handle.ts';
+import type { AccountKey } from '../../src/platform/handle.ts';
 import type { PostId } from '../../src/network/model/values/post-id.ts';
 import { findBrowser } from '../support/browser.ts';
 import { signUp, type UserClient } from '../support/user-client.ts';
@@ -44,7 +44,7 @@ describe.skipIf((await findBrowser()) === undefined)('replies, edits, messages a
     await system?.stop();
   });
 
-  const idOf = ({ handle }: UserClient) => userIdOf(handle as Handle, system.node.log.namespace);
+  const idOf = ({ handle }: UserClient) => userIdOf(handle as AccountKey, system.node.log.namespace);
 
   async function open(user: UserClient | null, path: string): Promise<Window> {
     await system.caughtUp();

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import { parse } from 'yaml';
 import { readConfig } from '../../src/config/config.ts';
 import type { EventLog } from '../../src/events/event-log.ts';
-import { serverIdentityStream } from '../../src/network/federation/server/events.ts';
+import { serverIdentityStream } from '../../src/network/instance/members-only/federating.ts';
 import { createServerKey } from '../../src/network/federation/server/identity.ts';
 import { rewinds } from '../../src/network/instance/rewinds/setting.ts';
 import { backUpCluster } from '../../src/operations/backup/back-up-cluster.ts';

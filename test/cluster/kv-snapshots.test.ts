@@ -2,7 +2,7 @@ import { connect } from 'nats';
 import { afterEach, expect, test } from 'vitest';
 import { openKvSnapshots } from '../../src/actors/snapshots/in-jetstream.ts';
 import { systemClock } from '../../src/platform/clock.ts';
-import { userIdOf, userStreamOf, parseHandle } from '../../src/events/ids.ts';
+import { userIdOf, userStreamOf, parseAccountKey } from '../../src/events/ids.ts';
 import { openJetStreamLog } from '../../src/events/jetstream/log.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
 import { systemRandom } from '../../src/platform/random.ts';
@@ -43,7 +43,7 @@ async function openStore(server: NatsServer, space = 'test', replicas = 1) {
   return store;
 }
 
-const stream = userStreamOf(userIdOf(parseHandle('ada')!, 'b3b8a3a0-6b0c-4f6e-9c57-3f0c1c9d9d10'));
+const stream = userStreamOf(userIdOf(parseAccountKey('ada')!, 'b3b8a3a0-6b0c-4f6e-9c57-3f0c1c9d9d10'));
 
 test('shares snapshots between nodes, but not between spaces', async () => {
   const server = await start();
@@ -86,7 +86,7 @@ test("a node that takes over an account with 100,000 posts starts from the previ
   const ports = { clock: systemClock, random: systemRandom, logger: silentLogger };
   const log = await openJetStreamLog({ eventTypes, ...ports, servers: [server.url], name: 'test', space: 'test', replicas: 1 });
   cleanups.push(() => log.close());
-  const handle = parseHandle('ada')!;
+  const handle = parseAccountKey('ada')!;
   const userId = userIdOf(handle, log.namespace);
   let head = await log.append(userStreamOf(userId), 'no-stream', {
     events: [{ type: 'UserRegistered', handle, name: 'Ada', passwordHash: '!' }],

@@ -11,7 +11,7 @@ import { systemClock } from '../../src/platform/clock.ts';
 import { eventTypes } from '../../src/network/events.ts';
 import { newestGeneration } from '../../src/events/codec.ts';
 import type { EventTypes } from '../../src/events/event-types.ts';
-import { newCommandId, parseHandle, userIdOf, userStreamOf } from '../../src/events/ids.ts';
+import { newCommandId, parseAccountKey, userIdOf, userStreamOf } from '../../src/events/ids.ts';
 import { newPostId } from '../../src/network/model/values/post-id.ts';
 import { createMemoryLog } from '../../src/events/memory-log.ts';
 import { limits } from '../../src/config/limits.ts';
@@ -78,10 +78,10 @@ async function startCluster() {
     return { id, transport, membership, host: actors, metrics, stop, commands: createCommandClient({ ...ports, transport, membership }) };
   }
 
-  const userOf = (handle: string) => userIdOf(parseHandle(handle)!, log.namespace);
+  const userOf = (handle: string) => userIdOf(parseAccountKey(handle)!, log.namespace);
   const registerCommand = (handle: string): Command => ({
     type: 'RegisterUser',
-    handle: parseHandle(handle)!,
+    handle: parseAccountKey(handle)!,
     name: handle,
     passwordHash: '$',
   });

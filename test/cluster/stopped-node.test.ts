@@ -6,9 +6,9 @@ import { createCommandClient } from '../../src/actors/command-client.ts';
 import { systemClock } from '../../src/platform/clock.ts';
 import { eventTypes } from '../../src/network/events.ts';
 import { newestGeneration } from '../../src/events/codec.ts';
-import { newCommandId, parseHandle, userIdOf, type UserId } from '../../src/events/ids.ts';
+import { newCommandId, parseAccountKey, userIdOf, type UserId } from '../../src/events/ids.ts';
 import { newPostId } from '../../src/network/model/values/post-id.ts';
-import type { Handle } from '../../src/platform/handle.ts';
+import type { AccountKey } from '../../src/platform/handle.ts';
 import { openJetStreamLog } from '../../src/events/jetstream/log.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
 import { systemRandom } from '../../src/platform/random.ts';
@@ -23,7 +23,7 @@ const space = 'starling';
 const ports = { space, clock: systemClock, random: systemRandom, logger: silentLogger };
 
 interface User {
-  readonly handle: Handle;
+  readonly handle: AccountKey;
   readonly id: UserId;
 }
 
@@ -63,10 +63,10 @@ test('an actor node that was frozen during a failover never replies from stale s
   const owner = (userId: UserId) => nodes.find(({ id }) => membership.ownerOf(shardOf(userId))?.id === id);
   await eventually(() => new Set(Array.from({ length: 256 }, (_, shard) => membership.ownerOf(shard)?.id)).size === 2, 'both serve users');
   const [stopped, other] = nodes as [(typeof nodes)[0], (typeof nodes)[0]];
-  const [ada, eve] = Array.from({ length: 500 }, (_, n) => parseHandle(`u${n}`)!)
+  const [ada, eve] = Array.from({ length: 500 }, (_, n) => parseAccountKey(`u${n}`)!)
     .map((handle) => ({ handle, id: userIdOf(handle, log.namespace) }))
     .filter(({ id }) => owner(id) === stopped) as [User, User];
-  const bob = userIdOf(parseHandle('bob')!, log.namespace);
+  const bob = userIdOf(parseAccountKey('bob')!, log.namespace);
   const send = async ({ id }: User, command: Command) => {
     const { reply: answer } = await commands.send(id, command);
     if (answer.outcome !== 'accepted') throw new Error(`${command.type}: ${answer.outcome}`);

@@ -1,7 +1,7 @@
 import { createClient } from 'graphql-ws';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { WebSocket } from 'ws';
-import { parseHandle, userIdOf } from '../../src/events/ids.ts';
+import { parseAccountKey, userIdOf } from '../../src/events/ids.ts';
 import { formatPosition, parsePosition } from '../../src/events/position.ts';
 import { register } from '../support/graphql-client.ts';
 import { newApp } from '../support/oauth-app.ts';
@@ -167,6 +167,6 @@ test('no export contains personal data', async () => {
   const exported = collector.requests.map(({ body }) => body.toString()).join('\n');
   expect(exported).toContain('actor DeleteAccount');
   expect(exported.match(/.{0,80}(?:planted|https?:|\d+\.\d+\.\d+\.\d+|[0-9a-f]{8}-[0-9a-f]{4}-)/i)?.[0]).toBeUndefined();
-  const userId = userIdOf(parseHandle('planted')!, system.node.log.namespace);
+  const userId = userIdOf(parseAccountKey('planted')!, system.node.log.namespace);
   expect([token, appToken, userId.replaceAll('-', '')].filter((secret) => exported.includes(secret))).toEqual([]);
 });

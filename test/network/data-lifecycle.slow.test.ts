@@ -29,7 +29,7 @@ import { recordAttempt } from '../../src/operations/erase/history.ts';
 import { storeRemoteActor } from '../support/federation/remote-account.ts';
 import { userIdOf, rewindsStream, type StreamName } from '../../src/events/ids.ts';
 import { domainRulesStream } from '../../src/network/federation/stores/domains/events.ts';
-import { serverIdentityStream } from '../../src/network/federation/server/events.ts';
+import { serverIdentityStream } from '../../src/network/instance/members-only/federating.ts';
 import { systemStreamsOf } from '../../src/operations/runtime/system-streams.ts';
 import type { DomainEvent } from '../../src/events/event-types.ts';
 import { deliveryProgressStream } from '../../src/network/federation/delivery/outbox/events.ts';

@@ -3,7 +3,7 @@ import { systemClock } from '../../src/platform/clock.ts';
 import type { PostCreated } from '../../src/network/content/posts/events.ts';
 import { newPostId, type PostId } from '../../src/network/model/values/post-id.ts';
 import { userIdOf, userStreamOf, type UserId } from '../../src/events/ids.ts';
-import type { Handle } from '../../src/platform/handle.ts';
+import type { AccountKey } from '../../src/platform/handle.ts';
 import { systemRandom } from '../../src/platform/random.ts';
 import { startSystem, type System } from '../integration/gateway/system.ts';
 import { expectTiming } from '../support/timing.ts';
@@ -133,8 +133,8 @@ describe('a text', () => {
   /** Skips password hashing. */
   async function registerQuickly(handle: string): Promise<void> {
     const { commands, namespace } = system.services;
-    const command = { type: 'RegisterUser', handle: handle as Handle, name: handle, passwordHash: '-' } as const;
-    expect((await commands.send(userIdOf(handle as Handle, namespace), command)).reply.outcome).toBe('accepted');
+    const command = { type: 'RegisterUser', handle: handle as AccountKey, name: handle, passwordHash: '-' } as const;
+    expect((await commands.send(userIdOf(handle as AccountKey, namespace), command)).reply.outcome).toBe('accepted');
   }
 });
 

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { createFindings } from '../../src/operations/verify/findings.ts';
-import { parseHandle, userIdOf, type UserId } from '../../src/events/ids.ts';
+import { parseAccountKey, userIdOf, type UserId } from '../../src/events/ids.ts';
 import type { Page, PageRange } from '../../src/projections/pages.ts';
 import type { PostRow } from '../../src/network/model/rows/post-row.ts';
 import type { UserList } from '../../src/network/graph/relationships/user-lists.ts';
@@ -26,7 +26,7 @@ beforeAll(async () => {
 afterAll(() => system?.stop());
 
 const whole: PageRange = { take: 'first', count: 100 };
-const idOf = (handle: string): UserId => userIdOf(parseHandle(handle)!, system.node.log.namespace);
+const idOf = (handle: string): UserId => userIdOf(parseAccountKey(handle)!, system.node.log.namespace);
 const isActive = (id: UserId) => model.users.get(id)!.standing === 'active';
 const hasBlock = (viewer: ModelUser | undefined, other: UserId) =>
   viewer !== undefined && (viewer.blocked.has(other) || viewer.blockedBy.has(other));

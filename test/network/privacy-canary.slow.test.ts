@@ -3,7 +3,7 @@ import { pino } from 'pino';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { WebSocket } from 'ws';
 import { userIdOf } from '../../src/events/ids.ts';
-import type { Handle } from '../../src/platform/handle.ts';
+import type { AccountKey } from '../../src/platform/handle.ts';
 import { hashPassword } from '../../src/gateway/sessions/passwords.ts';
 import { live } from '../../src/network/model/sql/live-schema.ts';
 import { streamKinds } from '../../src/api/mastodon/streaming/streams.ts';
@@ -58,7 +58,7 @@ beforeAll(async () => {
   const [url] = system.urls;
   const [author, follower, named, former] = await signUp(url, 'ada', 'follower', 'named', 'former');
   // An operator's handle is reserved, so this account cannot be created by signing up.
-  const handle = 'stranger' as Handle;
+  const handle = 'stranger' as AccountKey;
   await system.node.commands.send(userIdOf(handle, system.node.log.namespace), {
     type: 'RegisterUser',
     handle,

@@ -43,7 +43,7 @@ describe('the network projection', () => {
     });
     expect(two).toMatchObject({ postCount: 1, followerCount: 2, followingCount: 0 });
     expect(await readModel.userByHandle(one!.handle)).toEqual(one);
-    expect(await readModel.credentials(one!.handle)).toMatchObject({ userId: one!.id, passwordHash: 'hash 1', suspended: false });
+    expect(await readModel.credentials(one!.id)).toMatchObject({ userId: one!.id, passwordHash: 'hash 1', suspended: false });
     expect(await readModel.usersById([writer.userId(9), writer.userId(2)])).toEqual([null, two]);
     expect(await readModel.userByHandle('nobody' as typeof one extends null ? never : NonNullable<typeof one>['handle'])).toBeNull();
 

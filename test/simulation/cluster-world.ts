@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import type { Command } from '../../src/actors/decider.ts';
 import type { EventLog } from '../../src/events/event-log.ts';
 import { newPostId } from '../../src/network/model/values/post-id.ts';
-import { parseHandle, runsStream, userIdOf, userStreamOf, type CommandId, type StreamName, type UserId } from '../../src/events/ids.ts';
+import { parseAccountKey, runsStream, userIdOf, userStreamOf, type CommandId, type StreamName, type UserId } from '../../src/events/ids.ts';
 import { createMemoryLog } from '../../src/events/memory-log.ts';
 import { seededRandom } from '../../src/platform/random.ts';
 import { shardCount } from '../../src/transport/subjects.ts';
@@ -56,7 +56,7 @@ export async function simulateCluster(seed: number, mutant?: Mutant): Promise<re
   const calmMs = { lives: pick([3_000, 10_000, 60_000]), lines: pick([3_000, 10_000, 60_000]), servers: pick([3_000, 10_000, 60_000]) };
   const network = createClusterNetwork({ clock: world, random, faults, profile, ...(isDeadlineMutant(mutant) && { mutant }) });
   const nodes = createNodes({ world, random, faults, truth, ...network, mutant: isDeadlineMutant(mutant) ? undefined : mutant });
-  const handles = ['ann', 'bob'].map((text) => parseHandle(text)!);
+  const handles = ['ann', 'bob'].map((text) => parseAccountKey(text)!);
   const users = handles.map((handle) => userIdOf(handle, truth.namespace));
   const sent: Sent[] = [];
   const postIds = Array.from({ length: 8 }, () => newPostId(world, random));

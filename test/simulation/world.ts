@@ -4,7 +4,7 @@ import { startActorHost } from '../../src/actors/runtime/host.ts';
 import { createMemorySnapshots } from '../../src/actors/snapshots/snapshots.ts';
 import { createCommandClient, type CommandClient } from '../../src/actors/command-client.ts';
 import { newPostId, type PostId } from '../../src/network/model/values/post-id.ts';
-import { parseHandle, userIdOf, userStreamOf, type CommandId, type StreamName, type UserId } from '../../src/events/ids.ts';
+import { parseAccountKey, userIdOf, userStreamOf, type CommandId, type StreamName, type UserId } from '../../src/events/ids.ts';
 import { createMemoryLog } from '../../src/events/memory-log.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
 import { createMetrics, type Metrics } from '../../src/platform/metrics.ts';
@@ -50,7 +50,7 @@ export async function simulate(seed: number, mutant?: LogMutant): Promise<readon
   const snapshots = createMemorySnapshots(2);
   const ports = { clock, random, logger: silentLogger, space: 's', membership: fixedMembership(clock) };
   const sent: Sent[] = [];
-  const handles = ['ann', 'bob', 'cid'].map((text) => parseHandle(text)!);
+  const handles = ['ann', 'bob', 'cid'].map((text) => parseAccountKey(text)!);
   const users = handles.map((handle) => userIdOf(handle, truth.namespace));
   const postIds: PostId[] = [];
   let commandCount = 0;

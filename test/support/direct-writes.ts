@@ -6,7 +6,7 @@ import { deriveChannelId } from '../../src/network/model/values/channel.ts';
 import { newPostId, type PostId } from '../../src/network/model/values/post-id.ts';
 import type { Node } from '../../src/node/node.ts';
 import { systemClock } from '../../src/platform/clock.ts';
-import type { Handle } from '../../src/platform/handle.ts';
+import type { AccountKey } from '../../src/platform/handle.ts';
 import { storeRemoteActor } from './federation/remote-account.ts';
 
 export interface DirectPost {
@@ -27,7 +27,7 @@ export const randomImage = () => ({ id: randomBytes(16).toString('hex'), width: 
 
 /** Sends commands without a gateway, which is cheaper, and needs no peer for a remote user. Users are named by their handles. */
 export function directWrites(node: Node) {
-  const idOf = (handle: string) => userIdOf(handle as Handle, node.log.namespace);
+  const idOf = (handle: string) => userIdOf(handle as AccountKey, node.log.namespace);
 
   const send = (handle: string, command: object) => sendTo(idOf(handle), command);
 

@@ -3,7 +3,7 @@ import { systemClock } from '../../src/platform/clock.ts';
 import type { RecordedCommit } from '../../src/events/event-log.ts';
 import type { UserEvent } from '../../src/events/event-types.ts';
 import { newLogId, newNamespace, userIdOf, userStreamOf, type CommandId } from '../../src/events/ids.ts';
-import type { Handle } from '../../src/platform/handle.ts';
+import type { AccountKey } from '../../src/platform/handle.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
 import type { PostId } from '../../src/network/model/values/post-id.ts';
 import { seededRandom } from '../../src/platform/random.ts';
@@ -16,13 +16,13 @@ export async function writeGrowingLog(directory: string, userCount: number): Pro
   const random = seededRandom(1);
   const source = { id: newLogId(random), namespace: newNamespace(random), dense: true };
   const log = await openCopyTarget({ engine: 'lmdb', directory }, source, { clock: systemClock, random, logger: silentLogger });
-  const ids = Array.from({ length: userCount }, (_, user) => userIdOf(`u${user}` as Handle, source.namespace));
+  const ids = Array.from({ length: userCount }, (_, user) => userIdOf(`u${user}` as AccountKey, source.namespace));
   const idOf = (user: number) => ids[user % userCount]!;
   const postOf = (user: number, number: number) =>
     `01900000-000${number}-7000-8000-${String(user % userCount).padStart(12, '0')}` as PostId;
   const next = (user: number) => ({ postId: postOf(user + 1, 0), authorId: idOf(user + 1) });
   const eventsOf = (user: number): UserEvent[] => [
-    { type: 'UserRegistered', handle: `u${user}` as Handle, name: 'Somebody', passwordHash: 'none' },
+    { type: 'UserRegistered', handle: `u${user}` as AccountKey, name: 'Somebody', passwordHash: 'none' },
     ...[1, 2, 3, 5, 8].map((step) => ({ type: 'UserFollowed' as const, followeeId: idOf(user + step) })),
     { type: 'PostCreated', postId: postOf(user, 0), text: `the first post of number ${user}` },
     { type: 'PostCreated', postId: postOf(user, 1), text: 'an answer', inReplyTo: next(user) },

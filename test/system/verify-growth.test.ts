@@ -7,7 +7,7 @@ import { withLowPriorityBackends } from '../../src/operations/verify/low-priorit
 import { verifySystem } from '../../src/operations/verify/verify-system.ts';
 import { systemClock } from '../../src/platform/clock.ts';
 import { userIdOf, type CommandId } from '../../src/events/ids.ts';
-import type { Handle } from '../../src/platform/handle.ts';
+import type { AccountKey } from '../../src/platform/handle.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
 import { live } from '../../src/network/model/sql/live-schema.ts';
 import { networkProjection } from '../../src/network/tables.ts';
@@ -34,7 +34,7 @@ async function logOf(users: number) {
 /** The peak heap growth of `verify`, measured at the end of each phase. */
 async function heapBytesOf(users: number): Promise<number> {
   const [log, folder] = [await logOf(users), await tempDir('sorted')];
-  const idOf = (user: number) => userIdOf(`u${user}` as Handle, log.namespace);
+  const idOf = (user: number) => userIdOf(`u${user}` as AccountKey, log.namespace);
   async function* responses(): AsyncGenerator<RecordedResponse> {
     for (let user = 0; user < users; user += 1)
       yield { userId: idOf(user), commandId: 'command number 1' as CommandId, outcome: 'accepted', position: undefined, type: 'follow' };

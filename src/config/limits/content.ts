@@ -4,6 +4,10 @@ export const contentLimits = {
   // ---- User content
   /** Characters in a handle. This fits every client and a NATS subject. */
   handleLengthMax: 30,
+  /** How often a member can change their own handle per window. A typing mistake can be corrected at once, but nobody collects names. */
+  handleChangesMax: 4,
+  /** The window of `handleChangesMax`. */
+  handleChangesWindowMs: 30 * 24 * 3_600_000,
   /** Graphemes in a post, unless the site sets another length, and in a content warning. A link counts as at most 23. */
   postGraphemesMax: 500,
   /** The longest post length that a site can set. */

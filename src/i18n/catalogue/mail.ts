@@ -137,6 +137,22 @@ export const mailTexts = {
     ja: 'アカウント {handle} からパスワード、パスキー、またはプロバイダーが削除されました。',
     ar: 'أُزيلت كلمة مرور أو مفتاح مرور أو مزوّد من الحساب {handle}.',
   },
+  'mail.handleChanged.subject': {
+    en: 'Your username has changed',
+    de: 'Dein Nutzername wurde geändert',
+    es: 'Tu nombre de usuario ha cambiado',
+    fr: 'Ton nom d’utilisateur a changé',
+    ja: 'ユーザー名が変更されました',
+    ar: 'تم تغيير اسم المستخدم الخاص بك',
+  },
+  'mail.handleChanged.body': {
+    en: 'The username of the account {former} is now {handle}.',
+    de: 'Der Nutzername des Kontos {former} lautet jetzt {handle}.',
+    es: 'El nombre de usuario de la cuenta {former} ahora es {handle}.',
+    fr: 'Le nom d’utilisateur du compte {former} est désormais {handle}.',
+    ja: 'アカウント {former} のユーザー名は {handle} になりました。',
+    ar: 'أصبح اسم المستخدم للحساب {former} هو {handle}.',
+  },
   'mail.passwordChanged.subject': {
     en: 'Your password on {site} was changed',
     de: 'Dein Passwort bei {site} wurde geändert',

@@ -1,7 +1,7 @@
 import { basename, dirname } from 'node:path';
 import { isStorable } from '../../actors/decider.ts';
 import type { Handle } from '../../platform/handle.ts';
-import { parseHandle } from '../../events/ids.ts';
+import { parseAccountKey } from '../../events/ids.ts';
 import { limits } from '../../config/limits.ts';
 import type { MessageDetails, MessageId } from '../../network/messaging/direct-messages/events.ts';
 import { parseAttachments } from '../archive/outbox.ts';
@@ -156,4 +156,4 @@ function parseMessage({
 /** Messages with remote users are valid in an export, although they are not imported. */
 const participantIn = (value: unknown): Handle | undefined => handleIn(value) ?? (normalizeAddress(String(value)) as Handle | undefined);
 
-const handleIn = (value: unknown): Handle | undefined => (typeof value === 'string' ? parseHandle(value) : undefined);
+const handleIn = (value: unknown): Handle | undefined => (typeof value === 'string' ? parseAccountKey(value) : undefined);

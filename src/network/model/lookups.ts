@@ -1,12 +1,13 @@
-import type { Handle } from '../../platform/handle.ts';
+import type { AccountKey, Handle } from '../../platform/handle.ts';
 import { normalizeHandle } from '../../text/handles.ts';
 import { parsePostId } from './values/post-id.ts';
-import { userIdOf, type UserId, parseUserId } from '../../events/ids.ts';
+import { nameIdOf, type UserId, parseUserId } from '../../events/ids.ts';
 import type { PostRow } from './rows/post-row.ts';
 import type { Context, NetworkServices } from './context.ts';
 import { loadOrWait, waitForLogTail } from './read-your-writes.ts';
 import { normalizeAddress, isRemoteHandle } from '../../text/addresses.ts';
 import { live } from './sql/live-schema.ts';
+import { readHolder, resolveHandle, resolveShownHandle } from './handle-holders.ts';
 
 /** Parses a local handle leniently, in the forms that users type or paste. */
 export function parseHandleInput(input: string): Handle | undefined {
@@ -20,40 +21,52 @@ export function parseAccountInput(input: string, publicUrl?: string): Handle | u
   return host && publicUrl && host === new URL(publicUrl).host ? parseHandleInput(name!) : (handle as Handle | undefined);
 }
 
-/** The id of the account that an id, a handle or a `name@host` names. The account may not exist. No handle looks like an id. */
-export function parseUserInput(
+// These three return the id of the account that an id, a handle or a `name@host` names. The account may not exist. No handle looks like an id.
+
+export async function resolveUserId(input: string, context: Context): Promise<UserId | undefined> {
+  const handle = parseAccountInput(input, context.services.publicUrl);
+  return handle ? resolveHandle(handle, context) : parseUserId(input);
+}
+
+/** Uses the hydration cache if it is attached, so it is meant for display. */
+export async function resolveShownUserId(input: string, context: Context): Promise<UserId | undefined> {
+  const handle = parseAccountInput(input, context.services.publicUrl);
+  return handle ? resolveShownHandle(handle, context) : parseUserId(input);
+}
+
+/** For a caller without a request. It does not wait for the read model. */
+export async function readUserId(
   input: string,
-  { namespace, publicUrl }: Pick<NetworkServices, 'namespace' | 'publicUrl'>,
-): UserId | undefined {
-  const handle = parseAccountInput(input, publicUrl);
-  return handle ? userIdOf(handle, namespace) : parseUserId(input);
+  services: Pick<NetworkServices, 'database' | 'namespace' | 'publicUrl'>,
+): Promise<UserId | undefined> {
+  const handle = parseAccountInput(input, services.publicUrl);
+  return handle ? readHolder(services.database, nameIdOf(handle, services.namespace)) : parseUserId(input);
+}
+
+/** Resolves each input, and leaves out those that name nobody. */
+export async function resolveUserIds(inputs: readonly string[], context: Context): Promise<UserId[]> {
+  return (await Promise.all(inputs.map((input) => resolveUserId(input, context)))).filter((id) => id !== undefined);
 }
 
 // An actor has no data about other users, so the gateway looks up a command's target before sending the command.
 
 /** Returns undefined if no active account has the handle or id. */
 export async function findUserId(input: string, context: Context): Promise<UserId | undefined> {
-  const userId = parseUserInput(input, context.services);
+  const userId = await resolveUserId(input, context);
   return userId && (await loadOrWait(context, context.loaders.users, userId))?.id;
 }
 
-/** Returns the handles of those users who have ever had an account here, in the same order. It includes suspended and deleted users. */
-export async function findRegistered(services: NetworkServices, ids: readonly UserId[]): Promise<Handle[]> {
+/** Returns the keys of those users who have ever had an account here, in the same order. It includes suspended and deleted users. */
+export async function findRegistered(services: NetworkServices, ids: readonly UserId[]): Promise<AccountKey[]> {
   if (ids.length === 0) return [];
   const find = () =>
-    services.database.query<{ handle: Handle }>({
-      name: 'registered handles',
-      text: `select handle from unnest($1::uuid[]) with ordinality as wanted (id, number) join ${live}.users using (id) order by number`,
+    services.database.query<{ key: AccountKey }>({
+      name: 'registered keys',
+      text: `select user_key as key from unnest($1::uuid[]) with ordinality as wanted (id, number) join ${live}.users using (id) order by number`,
       values: [ids],
     });
   const rows = await find();
-  return (rows.length < ids.length ? await waitForLogTail(services).then(find) : rows).map(({ handle }) => handle);
-}
-
-/** The handle of a local user who is named by handle or id. */
-export async function findHandle(input: string, context: Context): Promise<Handle | undefined> {
-  const userId = parseUserId(input);
-  return userId ? (await loadOrWait(context, context.loaders.users, userId))?.handle : parseHandleInput(input);
+  return (rows.length < ids.length ? await waitForLogTail(services).then(find) : rows).map(({ key }) => key);
 }
 
 /** Like `findUserId`, but also looks for an unknown `name@host` on its server. */

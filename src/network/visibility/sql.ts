@@ -34,7 +34,7 @@ export function isInAudience(viewer: UserSql, post: string): string {
 }
 
 const isAddedByMention = (viewer: UserSql, post: string): string =>
-  `exists (select from ${live}.mentions named join ${live}.users reader using (handle)
+  `exists (select from ${live}.mentions named join ${live}.users reader using (user_key)
     where named.post_id = ${post}.id and not ${hasCustomAudience(post)} and reader.id = ${viewer} offset 0)`;
 
 export function isHiddenFromVisitor(viewer: string, post: string): string {
@@ -94,7 +94,7 @@ export function passesMutesAndBlocks(viewer: string): string {
   // Most viewers hide nobody. The count is evaluated once per statement.
   return `(not ${blocksDomainOf(viewer, 'posts.author_id')} and ((select count(*) from preloaded_hidden) = 0 or posts.author_id = ${viewer} or not (
     ${isMutedOrBlocked('posts.author_id')} or ${isMutedOrBlocked('posts.parent_author_id')}
-    or exists (select from ${live}.mentions join ${live}.users on users.handle = mentions.handle
+    or exists (select from ${live}.mentions join ${live}.users on users.user_key = mentions.user_key
       where mentions.post_id = posts.id and ${isMutedOrBlocked('users.id')}))))`;
 }
 

@@ -1,4 +1,4 @@
-import { parseHandle, userStreamOf, type UserId } from '../../events/ids.ts';
+import { parseAccountKey, userStreamOf, type UserId } from '../../events/ids.ts';
 import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
 import { createPasswords, hashPassword } from '../../gateway/sessions/passwords.ts';
 import type { Logger } from '../../platform/logger.ts';
@@ -53,7 +53,7 @@ export async function startDemo(node: DemoNode, options: DemoOptions): Promise<D
     await options.openSite?.();
     // This also runs on later starts, because an earlier one may have stopped before all users were registered.
     await forEachConcurrently(handles, (handle) =>
-      town.send(handle, { type: 'RegisterUser', handle: parseHandle(handle)!, name: people[handle][0], passwordHash }),
+      town.send(handle, { type: 'RegisterUser', handle: parseAccountKey(handle)!, name: people[handle][0], passwordHash }),
     );
     if (isNew && firstUserIsOneOf(formerHandles))
       for (const followee of ['june_moves', 'ferryline', 'mabel_1948', 'yuki_noodles'] as const)

@@ -1,5 +1,5 @@
 import type { Command } from '../../actors/decider.ts';
-import { newTimedId, parseHandle, userIdOf, type UserId } from '../../events/ids.ts';
+import { newTimedId, parseAccountKey, userIdOf, type UserId } from '../../events/ids.ts';
 import { isPublicOrUnlisted, type PostDetails } from '../../network/content/posts/details.ts';
 import { deriveChannelId } from '../../network/model/values/channel.ts';
 import type { PostId } from '../../network/model/values/post-id.ts';
@@ -26,7 +26,7 @@ export type Town = ReturnType<typeof createTown>;
 /** The actions of demo users, sent as ordinary commands. `random` chooses who does what. */
 export function createTown(node: DemoNode, random: Random, signal: AbortSignal) {
   const recent: PublishedPost['post'][] = [];
-  const idOf = (handle: string) => userIdOf(parseHandle(handle)!, node.log.namespace);
+  const idOf = (handle: string) => userIdOf(parseAccountKey(handle)!, node.log.namespace);
   const newId = () => newTimedId(node.clock, node.random);
   const anybody = () => handles[Math.floor(random.float() * handles.length)]!;
 

@@ -1,7 +1,7 @@
 import { createPublicKey, type KeyObject } from 'node:crypto';
 import { failed, passed, reasonOf, type Finding } from './finding.ts';
 import { limits } from '../../config/limits.ts';
-import { serverActorName } from '../../network/federation/activities/documents/actor.ts';
+import { serverActorName } from '../../text/handles.ts';
 import { activityMediaType, hostOf, parseDocument, stringOf, urisOf } from '../../network/federation/protocol/document.ts';
 import { importKey, readKeys } from '../../network/federation/protocol/keys.ts';
 import { keyUri, serverActorUri } from '../../network/federation/protocol/local-uris.ts';

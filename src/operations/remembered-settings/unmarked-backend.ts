@@ -1,6 +1,6 @@
 import { ConfigError } from '../../config/config.ts';
 import type { EventLog } from '../../events/event-log.ts';
-import { serverIdentityStream } from '../../network/federation/server/events.ts';
+import { serverIdentityStream } from '../../network/instance/members-only/federating.ts';
 import { registrationStream } from '../../network/identity/registration/events.ts';
 import { unlessDamaged } from '../../network/instance/damage/damage.ts';
 import { membersOnlyStream } from '../../network/instance/members-only/events.ts';

@@ -1,7 +1,6 @@
 import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
 import { userIdOf, streamOwner, type UserId } from '../../events/ids.ts';
-import type { Handle } from '../../platform/handle.ts';
-import { isPublicOrUnlisted, mentionedHandles, isSilent } from '../../network/content/posts/details.ts';
+import { isPublicOrUnlisted, mentionedKeys, isSilent } from '../../network/content/posts/details.ts';
 import type { PostId } from '../../network/model/values/post-id.ts';
 import { comparePositions, packPosition, packEventPosition, unpackPosition, type Position } from '../../events/position.ts';
 import type { DomainEvent } from '../../events/event-types.ts';
@@ -149,7 +148,7 @@ function recipientsOf(event: DomainEvent, namespace: string): UserId[] {
   if (event.type === 'UserFollowed') return [event.followeeId];
   if (event.type === 'PostLiked' || event.type === 'PostReposted') return [event.authorId];
   if (event.type !== 'PostCreated' || isSilent(event)) return [];
-  const mentioned = mentionedHandles(event).map((handle) => userIdOf(handle as Handle, namespace));
+  const mentioned = mentionedKeys(event).map((key) => userIdOf(key, namespace));
   return [event.inReplyTo?.authorId, event.details?.quote?.authorId, ...(event.details?.to ?? []), ...mentioned].filter(
     (id) => id !== undefined,
   );

@@ -1,6 +1,6 @@
 import { createReadStream } from 'node:fs';
 import { createInterface } from 'node:readline';
-import { parseCommandId, parseHandle, parseUserId, userIdOf, type CommandId, type LogId, type UserId } from '../../events/ids.ts';
+import { parseCommandId, parseAccountKey, parseUserId, userIdOf, type CommandId, type LogId, type UserId } from '../../events/ids.ts';
 import { parsePostId, type PostId } from '../../network/model/values/post-id.ts';
 import { parsePosition, type Position } from '../../events/position.ts';
 import { parseCursor } from '../../gateway/cursors.ts';
@@ -158,7 +158,7 @@ function parseNotificationCursor({ cursor }: Readonly<Record<string, unknown>>, 
 type LineError = (message: string) => OperationFailed;
 
 function parseUserReference({ handle, userId }: Readonly<Record<string, unknown>>, log: Log, lineError: LineError): UserId {
-  const known = parseHandle(stringOrEmpty(handle));
+  const known = parseAccountKey(stringOrEmpty(handle));
   const id = parseUserId(stringOrEmpty(userId)) ?? (known && userIdOf(known, log.namespace));
   if (id === undefined) throw lineError('"handle" or "userId" is missing or invalid');
   return id;

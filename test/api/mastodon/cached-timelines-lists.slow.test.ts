@@ -5,7 +5,7 @@ import { isDeletionInProgress } from '../../../src/network/feeds/timelines/hydra
 import { live } from '../../../src/network/model/sql/live-schema.ts';
 import { createShutdownStack } from '../../../src/node/shutdown-stack.ts';
 import { erase } from '../../../src/operations/erase/run.ts';
-import type { Handle } from '../../../src/platform/handle.ts';
+import type { AccountKey } from '../../../src/platform/handle.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
 import { joinWithApp, type AppUser } from '../../support/app-users.ts';
 import { measureDatabaseCost } from '../../support/database-cost.ts';
@@ -58,7 +58,7 @@ async function reach({ caughtUp }: RemoteGateway): Promise<void> {
 /** Makes a change that the Mastodon API does not offer. */
 async function append({ handle }: AppUser, type: DomainEvent['type']): Promise<void> {
   const { log, clock } = system.node;
-  const stream = userStreamOf(userIdOf(handle as Handle, log.namespace));
+  const stream = userStreamOf(userIdOf(handle as AccountKey, log.namespace));
   await log.append(stream, await log.head(stream), { events: [{ type } as DomainEvent], time: Math.round(clock.now()) });
   await reach(first);
 }

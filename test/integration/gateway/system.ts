@@ -4,7 +4,7 @@ import { beginRun } from '../../../src/actors/cluster/runs.ts';
 import { createCommandClient, type CommandClient } from '../../../src/actors/command-client.ts';
 import { systemClock } from '../../../src/platform/clock.ts';
 import { userIdOf } from '../../../src/events/ids.ts';
-import type { Handle } from '../../../src/platform/handle.ts';
+import type { AccountKey } from '../../../src/platform/handle.ts';
 import { createMemoryLog } from '../../../src/events/memory-log.ts';
 import { createPostgresAttemptLimits } from '../../../src/gateway/attempts/attempt-limits-postgres.ts';
 import type { NetworkServices } from '../../../src/network/model/context.ts';
@@ -60,7 +60,7 @@ import { membersOnlyOf } from '../../../src/network/instance/members-only/settin
 import { NumericIds } from '../../../src/events/numeric-ids.ts';
 import { ReadWatchers } from '../../../src/network/feeds/notifications/read-watchers.ts';
 
-const operator = 'olga' as Handle;
+const operator = 'olga' as AccountKey;
 
 export type System = Awaited<ReturnType<typeof startSystem>>;
 

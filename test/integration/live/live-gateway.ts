@@ -3,7 +3,7 @@ import type { AddressInfo } from 'node:net';
 import { createClient, type Client } from 'graphql-ws';
 import { WebSocket } from 'ws';
 import { systemClock } from '../../../src/platform/clock.ts';
-import type { Handle } from '../../../src/platform/handle.ts';
+import type { AccountKey } from '../../../src/platform/handle.ts';
 import type { NetworkServices } from '../../../src/network/model/context.ts';
 import { createErrorMask } from '../../../src/gateway/error-mask.ts';
 import { createSchema } from '../../../src/gateway/graphql/schema.ts';
@@ -71,7 +71,7 @@ export async function startLiveGateway(
   const sessions = createFakeSessions();
   // The users u0 to u99 exist. A lookup by handle arrives as the id that is derived from the handle.
   const numbers = Array.from({ length: 100 }, (_, number) => number);
-  const derivedIds = numbers.map((number) => userIdOf(`u${number}` as Handle, world.log.namespace));
+  const derivedIds = numbers.map((number) => userIdOf(`u${number}` as AccountKey, world.log.namespace));
   const userById = async (requestedId: UserId): Promise<UserRow | null> => {
     const number = derivedIds.indexOf(requestedId);
     if (number >= 0) await options.beforeUserByHandle?.(`u${number}`);

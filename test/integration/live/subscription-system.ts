@@ -8,7 +8,7 @@ import { systemClock } from '../../../src/platform/clock.ts';
 import type { EventLog } from '../../../src/events/event-log.ts';
 import type { DomainEvent } from '../../../src/events/event-types.ts';
 import { newPostId, type PostId } from '../../../src/network/model/values/post-id.ts';
-import { parseHandle, userIdOf, userStreamOf, type UserId } from '../../../src/events/ids.ts';
+import { parseAccountKey, userIdOf, userStreamOf, type UserId } from '../../../src/events/ids.ts';
 import { createMemoryLog } from '../../../src/events/memory-log.ts';
 import type { Position } from '../../../src/events/position.ts';
 import type { NetworkServices } from '../../../src/network/model/context.ts';
@@ -93,7 +93,7 @@ export async function startSubscriptionSystem(postgres: TestPostgres) {
     const stream = userStreamOf(userId);
     return (await log.append(stream, await log.head(stream), { events: [event], time: systemClock.now() })).position;
   };
-  const idOf = (handle: string): UserId => userIdOf(parseHandle(handle)!, log.namespace);
+  const idOf = (handle: string): UserId => userIdOf(parseAccountKey(handle)!, log.namespace);
 
   const clients: Client[] = [];
   const gateways = new Set<{ close(): Promise<void> }>();
@@ -163,7 +163,7 @@ export async function startSubscriptionSystem(postgres: TestPostgres) {
     idOf,
     append: (handle: string, event: DomainEvent) => append(idOf(handle), event),
     register: (handle: string) =>
-      append(idOf(handle), { type: 'UserRegistered', handle: parseHandle(handle)!, name: handle, passwordHash: '-' }),
+      append(idOf(handle), { type: 'UserRegistered', handle: parseAccountKey(handle)!, name: handle, passwordHash: '-' }),
     follow: (viewer: string, followee: string) => append(idOf(viewer), { type: 'UserFollowed', followeeId: idOf(followee) }),
     mute: (viewer: string, other: string) => append(idOf(viewer), { type: 'UserMuted', mutedId: idOf(other) }),
     block: (viewer: string, other: string) => append(idOf(viewer), { type: 'UserBlocked', blockedId: idOf(other) }),

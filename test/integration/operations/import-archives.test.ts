@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { createFingerprinter, importedPostId } from '../../../src/import/authors.ts';
 import { type CommandId, userIdOf } from '../../../src/events/ids.ts';
-import type { Handle } from '../../../src/platform/handle.ts';
+import type { AccountKey } from '../../../src/platform/handle.ts';
 import {
   type Files,
   minute,
@@ -282,7 +282,7 @@ describe('repeating an import made by an earlier release', () => {
   /** Simulates release b93d5a16, which created a regular post with this id. */
   async function importAsBefore(handle: string, key: string, text: string, at?: number): Promise<string> {
     const postId = importedPostId(handle, createFingerprinter()(`${handle}\n${key}`), at && Date.parse(minute(at)));
-    await system.node.commands.sendAll(userIdOf(handle as Handle, system.node.log.namespace), [
+    await system.node.commands.sendAll(userIdOf(handle as AccountKey, system.node.log.namespace), [
       { commandId: key as CommandId, clientChose: false, command: { type: 'CreatePost', postId, text } },
     ]);
     return postId;

@@ -15,7 +15,7 @@ import {
   type Files,
 } from '../../support/archives.ts';
 import { userIdOf } from '../../../src/events/ids.ts';
-import type { Handle } from '../../../src/platform/handle.ts';
+import type { AccountKey } from '../../../src/platform/handle.ts';
 import { directWrites } from '../../support/direct-writes.ts';
 import { readAll } from '../../support/whole-log.ts';
 import { signUp, type UserClient } from '../../support/user-client.ts';
@@ -140,7 +140,7 @@ describe('an existing account with the same username', () => {
     await importExport(exportOf('ben', 'moved.example'), { author: 'ben2' });
     expect((await importExport(exportOf('ava', 'moved.example', 'ben'), { sameUsers: 'ben2' })).added).toEqual({ message: 1 });
     const sent = (await readAll(system.node.log)).flatMap(({ events }) => events).findLast(({ type }) => type === 'MessageSent');
-    expect(sent).toMatchObject({ to: [userIdOf('ben2' as Handle, system.node.log.namespace)] });
+    expect(sent).toMatchObject({ to: [userIdOf('ben2' as AccountKey, system.node.log.namespace)] });
   });
 
   test('that came from a table matches a table of other people only until somebody uses it', async () => {

@@ -20,14 +20,14 @@ import { rewindRows } from '../../../src/operations/recover/rewind-rows.ts';
 import { surveyLog } from '../../../src/operations/recover/survey.ts';
 import { writeLog } from '../../../src/operations/recover/write-log.ts';
 import { systemClock } from '../../../src/platform/clock.ts';
-import type { Handle } from '../../../src/platform/handle.ts';
+import type { AccountKey } from '../../../src/platform/handle.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
 import { systemRandom } from '../../../src/platform/random.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 import { readAll } from '../../support/whole-log.ts';
 import { domainRulesStream } from '../../../src/network/federation/stores/domains/events.ts';
 import { domainRulesSetting } from '../../../src/network/federation/stores/domains/rules.ts';
-import { serverIdentityStream } from '../../../src/network/federation/server/events.ts';
+import { serverIdentityStream } from '../../../src/network/instance/members-only/federating.ts';
 import type { MessageId } from '../../../src/network/messaging/direct-messages/events.ts';
 import type { PostId } from '../../../src/network/model/values/post-id.ts';
 import { serverKeySetting } from '../../../src/network/federation/server/setting.ts';
@@ -44,13 +44,13 @@ const ports = { clock: systemClock, random: systemRandom, logger: silentLogger }
 async function createLog(...times: number[]) {
   const log = createMemoryLog({ eventTypes, random: systemRandom });
   onTestFinished(() => log.close());
-  const idOf = (user: number) => userIdOf(`u${user}` as Handle, log.namespace);
+  const idOf = (user: number) => userIdOf(`u${user}` as AccountKey, log.namespace);
   async function append(user: number, event: DomainEvent, time = 1_000): Promise<void> {
     const stream = userStreamOf(idOf(user));
     await log.append(stream, await log.head(stream), { time, events: [event] });
   }
   for (const [user, time] of times.entries())
-    await append(user, { type: 'UserRegistered', handle: `u${user}` as Handle, name: 'Name', passwordHash: 'hash' }, time);
+    await append(user, { type: 'UserRegistered', handle: `u${user}` as AccountKey, name: 'Name', passwordHash: 'hash' }, time);
 
   async function erase(user: number): Promise<void> {
     await append(user, { type: 'AccountDeleted' });
@@ -91,7 +91,7 @@ test('keeps the latest server key and the domain rules from after the recovery p
 
 test('keeps the handles of later accounts that other servers know, and nothing else of them', async () => {
   const { log, idOf, append } = await createLog(10, 40, 40, 40, 40, 40);
-  const handle = 'roy@example.org' as Handle;
+  const handle = 'roy@example.org' as AccountKey;
   const remote = userIdOf(handle, log.namespace);
   const events = [
     { type: 'UserRegistered', handle, name: 'Roy', passwordHash: '!' },
@@ -122,8 +122,8 @@ test.for([
   ['roy', []],
 ] as const)('a later account followed %s and was erased, so the recovery reserves %j', async ([handle, expected]) => {
   const { log, append, erase } = await createLog(10, 40, 40);
-  const followeeId = userIdOf(handle as Handle, log.namespace);
-  const registered = { type: 'UserRegistered', handle: handle as Handle, name: 'Roy', passwordHash: '!' } as const;
+  const followeeId = userIdOf(handle as AccountKey, log.namespace);
+  const registered = { type: 'UserRegistered', handle: handle as AccountKey, name: 'Roy', passwordHash: '!' } as const;
   await log.append(userStreamOf(followeeId), 'no-stream', { time: 50, events: [registered] });
   await append(1, { type: 'UserFollowed', followeeId });
   await erase(1);
@@ -164,7 +164,11 @@ describe('what is carried over', () => {
   const choice = (name: 'localOnly' | 'indexable', on: boolean) => ({ type: 'PrivacyChosen', choice: name, on }) as const;
   const audience = (visibility: 'public' | 'unlisted' | 'followers', whileLocked = false) =>
     ({ type: 'DefaultVisibilityChosen', visibility, whileLocked }) as const;
-  const [one, two, stranger] = ['one', 'two', 'stranger'].map((name) => userIdOf(name as Handle, randomUUID())) as [UserId, UserId, UserId];
+  const [one, two, stranger] = ['one', 'two', 'stranger'].map((name) => userIdOf(name as AccountKey, randomUUID())) as [
+    UserId,
+    UserId,
+    UserId,
+  ];
   const operators = (...operatorIds: UserId[]) => ({ type: 'OperatorsChanged', operatorIds }) as const;
   const [given, taken] = [
     { type: 'RoleGiven', by: one },

@@ -138,7 +138,7 @@ describe('replay', () => {
     expect(outcomes(await rebuild(writer.log, database))).toEqual(['built true', 'built true', 'built true']);
     const { readModel, reach } = await postgres.project(writer.log, allProjections, database);
     await reach(position);
-    expect(await readModel.credentials('user_5' as never)).toMatchObject({ userId: writer.userId(5), passwordHash: 'hash 5' });
+    expect(await readModel.credentials(writer.userId(5))).toMatchObject({ userId: writer.userId(5), passwordHash: 'hash 5' });
     expect(outcomes(await rebuild(writer.log, database))).toEqual(['equal true', 'equal true', 'equal true']);
   });
 

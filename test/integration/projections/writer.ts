@@ -2,7 +2,7 @@ import { createMemoryLog } from '../../../src/events/memory-log.ts';
 import type { EventLog, ExpectedVersion } from '../../../src/events/event-log.ts';
 import type { DomainEvent } from '../../../src/events/event-types.ts';
 import { runsStream, userIdOf, userStreamOf, type RunId, type StreamName, type UserId } from '../../../src/events/ids.ts';
-import type { Handle } from '../../../src/platform/handle.ts';
+import type { AccountKey } from '../../../src/platform/handle.ts';
 import type { PostId } from '../../../src/network/model/values/post-id.ts';
 import type { Position } from '../../../src/events/position.ts';
 import { seededRandom } from '../../../src/platform/random.ts';
@@ -25,7 +25,7 @@ export interface Writer {
 const padded = (number: number) => number.toString(16).padStart(12, '0');
 export const postIdOf = (number: number) => `01900000-0000-7000-8000-${padded(number)}` as PostId;
 export const runIdOf = (number: number) => `01900000-0000-7000-9000-${padded(number)}` as RunId;
-export const handleOf = (number: number) => `user_${number}` as Handle;
+export const handleOf = (number: number) => `user_${number}` as AccountKey;
 export const startTime = 1_700_000_000_000;
 
 export function createWriter(log: EventLog = createMemoryLog({ eventTypes, random: seededRandom(1) })): Writer {

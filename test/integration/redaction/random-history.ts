@@ -14,7 +14,7 @@ import { deriveChannelId } from '../../../src/network/model/values/channel.ts';
 import { channelGenerators } from './random-channels.ts';
 import { nextInvitationEvent } from './random-invitations.ts';
 import { handleOfUser } from './random-remote.ts';
-import type { Handle } from '../../../src/platform/handle.ts';
+import type { AccountKey } from '../../../src/platform/handle.ts';
 import { isRemoteHandle } from '../../../src/text/addresses.ts';
 import { siteStream } from '../../../src/network/instance/about/events.ts';
 
@@ -120,7 +120,7 @@ export async function writeRandomHistory(seed: number): Promise<History> {
     const time = startTime + (step + below(200)) * 100;
     const present = users.filter(({ standing }) => standing !== 'deleted');
     if (present.length < concurrentUsers) {
-      const handle = handleOfUser(users.length) as Handle;
+      const handle = handleOfUser(users.length) as AccountKey;
       users.push(decider.initial(userIdOf(handle, log.namespace)));
       await send(isRemoteHandle(handle) ? 'StoreRemoteActor' : 'RegisterUser', turnOf(users.at(-1)!, time));
       continue;

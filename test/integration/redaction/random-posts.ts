@@ -1,4 +1,4 @@
-import { isPublicOrUnlisted, mentionedHandles } from '../../../src/network/content/posts/details.ts';
+import { isPublicOrUnlisted, mentionedKeys } from '../../../src/network/content/posts/details.ts';
 import type { Turn } from './choices.ts';
 import { anyChannel } from './random-channels.ts';
 import { remoteContent } from './random-remote.ts';
@@ -42,7 +42,7 @@ export function newEdit(turn: Turn) {
     text: textOf(turn),
     asked: '',
     preview: oneIn(2) && all('LinkPreviewAttached').findLast(({ postId }) => postId === post.postId)?.preview,
-    formerHandles: mentionedHandles(versions.at(-1)!),
+    formerHandles: mentionedKeys(versions.at(-1)!),
     details: {
       ...editableDetails(turn),
       ...remoteContent(turn, post.details?.remote?.uri),

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import type { EventLog, RecordedCommit } from '../../../src/events/event-log.ts';
 import { userIdOf } from '../../../src/events/ids.ts';
-import type { Handle } from '../../../src/platform/handle.ts';
+import type { AccountKey } from '../../../src/platform/handle.ts';
 import { pollExpiry } from '../../../src/network/content/polls/jobs.ts';
 import { live } from '../../../src/network/model/sql/live-schema.ts';
 import type { PostId } from '../../../src/network/model/values/post-id.ts';
@@ -33,7 +33,7 @@ afterAll(() => system?.stop());
 
 type Id = { readonly id: string };
 const context = { signal: new AbortController().signal, report: () => undefined };
-const idOf = (handle: string) => userIdOf(handle as Handle, system.node.log.namespace);
+const idOf = (handle: string) => userIdOf(handle as AccountKey, system.node.log.namespace);
 const send = (handle: string, command: Parameters<WholeSystem['node']['commands']['send']>[1]) =>
   system.node.commands.send(idOf(handle), command);
 const readLatest = async (user: UserClient, field: string) => (await system.caughtUp(), (await user.ask(`{ it: ${field} }`)).it);

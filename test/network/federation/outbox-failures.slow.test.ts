@@ -8,7 +8,7 @@ import { eventually } from '../../support/wait-for.ts';
 import { makeDue } from '../../../src/network/federation/stores/peers/queries.ts';
 import { contextFor } from '../../../src/network/federation/server/services.ts';
 import { userIdOf } from '../../../src/events/ids.ts';
-import type { Handle } from '../../../src/platform/handle.ts';
+import type { AccountKey } from '../../../src/platform/handle.ts';
 import { findMessage } from '../../../src/network/messaging/direct-messages/queries/messages.ts';
 import { listUndelivered } from '../../../src/network/federation/delivery/outbox/undelivered.ts';
 
@@ -155,7 +155,7 @@ test('only its sender sees that a direct message is waiting or was refused', asy
   await system.settled();
   expect(await states()).toEqual([[], [{ host: flaky.host, retrying: true }], [{ host: flaky.host, retrying: false }]]);
   const [refused] = await sql('select message_id as id from starling.federation_undelivered where host = $1');
-  const asRecipient = contextFor(system.services, userIdOf(`cy@${flaky.host}` as Handle, system.services.namespace));
+  const asRecipient = contextFor(system.services, userIdOf(`cy@${flaky.host}` as AccountKey, system.services.namespace));
   const message = await findMessage(system.services, asRecipient.viewerId!, (refused as Json)['id']);
   expect(await listUndelivered(asRecipient, message!)).toEqual([]);
 

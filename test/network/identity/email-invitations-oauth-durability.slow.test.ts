@@ -11,7 +11,7 @@ import { invitationIdOf } from '../../../src/network/identity/registration/invit
 import { describeUnrecordedRows } from '../../../src/network/unrecorded-rows.ts';
 import { verifySystem } from '../../../src/operations/verify/verify-system.ts';
 import { postgresFolder } from '../../../src/platform/disk/data-directory.ts';
-import type { Handle } from '../../../src/platform/handle.ts';
+import type { AccountKey } from '../../../src/platform/handle.ts';
 import type { RunningProjection } from '../../../src/projections/runner/runner.ts';
 import { establishAddressesSql } from '../../support/email-addresses.ts';
 import { createFreshData } from '../../support/fresh-data.ts';
@@ -34,7 +34,7 @@ const { url, mutate, outcome, query, sql, job, logIn, createUser } = clientOf(()
 const data = () => join(folder.path, 'data');
 const start = async () =>
   void (system = await startWholeSystem({ secondGateway: true, ...smtp.settings, data: data(), operators: 'boss' }));
-const idOf = (handle: string) => userIdOf(handle as Handle, system.node.log.namespace);
+const idOf = (handle: string) => userIdOf(handle as AccountKey, system.node.log.namespace);
 const invite = async (uses: number) => ((await job('create-invitation', { uses, note: 'Choir' })) as { code: string }).code;
 const signUp = (handle: string, invitation: string) => outcome(`register(${input({ handle, password, invitation })})`);
 const isValid = async (code: string) => (await query(`{ invitationValid(code: "${code}") }`)).invitationValid;

@@ -2,7 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { userIdOf, userStreamOf } from '../../../src/events/ids.ts';
-import type { Handle } from '../../../src/platform/handle.ts';
+import type { AccountKey } from '../../../src/platform/handle.ts';
 import { comparePositions } from '../../../src/events/position.ts';
 import { eventsAffecting } from '../../../src/network/events.ts';
 import { LogSubscriber } from '../../../src/network/feeds/timelines/log/subscriber.ts';
@@ -34,7 +34,7 @@ afterAll(async () => {
 });
 
 const followersOnly = { visibility: 'FOLLOWERS' };
-const idOf = ({ handle }: UserClient) => userIdOf(handle as Handle, system.node.log.namespace);
+const idOf = ({ handle }: UserClient) => userIdOf(handle as AccountKey, system.node.log.namespace);
 const sees = async (reader: UserClient, { id }: { id: string }) => (await reader.ask(`{ post(id: "${id}") { id } }`)).post !== null;
 
 test(

@@ -2,8 +2,8 @@ import type { Command } from '../../../src/actors/decider.ts';
 import type { Clock } from '../../../src/platform/clock.ts';
 import { newPostId, type PostId } from '../../../src/network/model/values/post-id.ts';
 import { newReportId } from '../../../src/network/model/values/report-id.ts';
-import { parseHandle, userIdOf, type UserId } from '../../../src/events/ids.ts';
-import type { Handle } from '../../../src/platform/handle.ts';
+import { parseAccountKey, userIdOf, type UserId } from '../../../src/events/ids.ts';
+import type { AccountKey } from '../../../src/platform/handle.ts';
 import type { Random } from '../../../src/platform/random.ts';
 import { statusChanges, languageGroups, blocksAndMutes } from './people.ts';
 
@@ -11,7 +11,7 @@ const days = 30;
 const dayMs = 24 * 3_600_000;
 
 interface User {
-  readonly handle: Handle;
+  readonly handle: AccountKey;
   readonly id: UserId;
   readonly name: string;
   readonly home: (typeof languageGroups)[number];
@@ -46,7 +46,7 @@ export interface SimulationPorts {
 export async function simulateMonth({ namespace, random, clock, passwordHash, send }: SimulationPorts): Promise<void> {
   const users = languageGroups.flatMap((home) =>
     Object.entries(home.people).map(([typed, name]): User => {
-      const handle = parseHandle(typed)!;
+      const handle = parseAccountKey(typed)!;
       const sets = { follows: new Set<User>(), lostFollows: new Set<User>(), liked: [] };
       return { handle, id: userIdOf(handle, namespace), name, home, ...sets, isInactive: false };
     }),

@@ -1,7 +1,7 @@
 import type { RecordedCommit } from '../../../src/events/event-log.ts';
 import type { UserEvent } from '../../../src/events/event-types.ts';
 import { userIdOf, streamOwner, type UserId } from '../../../src/events/ids.ts';
-import type { Handle } from '../../../src/platform/handle.ts';
+import type { AccountKey } from '../../../src/platform/handle.ts';
 import type { PostId } from '../../../src/network/model/values/post-id.ts';
 import { packPosition } from '../../../src/events/position.ts';
 import { extractEntities } from '../../../src/text/entities.ts';
@@ -148,7 +148,7 @@ function applyEvent(state: State, id: UserId, event: UserEvent, when: When): str
 
 type EventOf<Type extends UserEvent['type']> = Extract<UserEvent, { type: Type }>;
 
-function newAccount(state: State, id: UserId, handle: Handle, texts: UserTexts, { place, time }: When): ModelUser {
+function newAccount(state: State, id: UserId, handle: AccountKey, texts: UserTexts, { place, time }: When): ModelUser {
   const followers = state.early.get(id) ?? 0;
   const sets = { lostFollows: new Set<UserId>(), blocked: new Set<UserId>(), blockedBy: new Set<UserId>(), muted: new Set<UserId>() };
   const maps = { followees: new Map(), followOptions: new Map(), posts: new Map(), reposts: new Map() };
@@ -164,7 +164,7 @@ function register(state: State, id: UserId, { handle, name, passwordHash }: Even
 
 function createChannel(state: State, id: UserId, { access, posting }: EventOf<'ChannelCreated'>, when: When): string | undefined {
   if (state.accounts.has(id)) return 'reuses the id of another account';
-  const account = newAccount(state, id, '' as Handle, { name: '', bio: '', password_hash: '' }, when);
+  const account = newAccount(state, id, '' as AccountKey, { name: '', bio: '', password_hash: '' }, when);
   const channel = {
     ...account,
     access,
@@ -183,7 +183,7 @@ function createChannel(state: State, id: UserId, { access, posting }: EventOf<'C
 function createPost(state: State, author: ModelUser, event: EventOf<'PostCreated'>, { commit, place, time }: When): string | undefined {
   const { postId: id, text, inReplyTo } = event;
   if (state.posts.has(id)) return 'reuses the id of another post';
-  const mentioned = extractEntities(text).handles.map((handle) => userIdOf(handle as Handle, state.namespace));
+  const mentioned = extractEntities(text).handles.map((handle) => userIdOf(handle as AccountKey, state.namespace));
   const parent = { inReplyTo: inReplyTo?.postId ?? null, parentAuthor: inReplyTo?.authorId ?? null };
   const marks = { likes: new Set<UserId>(), reposters: new Set<UserId>(), replies: 0 };
   const known = mentioned.filter((user) => state.users.has(user));

@@ -5,7 +5,7 @@ import { commandMessage, type CommandReply } from '../../../src/actors/messages.
 import { startActorHost, type ActorHostLimits } from '../../../src/actors/runtime/host.ts';
 import { createMemorySnapshots, type SnapshotStore } from '../../../src/actors/snapshots/snapshots.ts';
 import type { EventLog, RecordedCommit } from '../../../src/events/event-log.ts';
-import { newCommandId, parseHandle, userIdOf, userStreamOf, type CommandId, type UserId } from '../../../src/events/ids.ts';
+import { newCommandId, parseAccountKey, userIdOf, userStreamOf, type CommandId, type UserId } from '../../../src/events/ids.ts';
 import { createMemoryLog } from '../../../src/events/memory-log.ts';
 import type { Logger } from '../../../src/platform/logger.ts';
 import { createMetrics } from '../../../src/platform/metrics.ts';
@@ -86,7 +86,7 @@ export async function startNode(
     return (reply.body as readonly [CommandReply])[0];
   }
 
-  const userOf = (name: string) => userIdOf(parseHandle(name)!, realLog.namespace);
+  const userOf = (name: string) => userIdOf(parseAccountKey(name)!, realLog.namespace);
   return {
     realLog,
     clock,
@@ -102,7 +102,7 @@ export async function startNode(
     async register(name: string, overrides: { commandId?: string } = {}): Promise<UserId> {
       const reply = await send(
         userOf(name),
-        { type: 'RegisterUser', handle: parseHandle(name)!, name, passwordHash: '$argon2id$' },
+        { type: 'RegisterUser', handle: parseAccountKey(name)!, name, passwordHash: '$argon2id$' },
         overrides,
       );
       if (reply.outcome !== 'accepted') throw new Error(`not registered: ${JSON.stringify(reply)}`);

@@ -10,7 +10,7 @@ import { createCommandClient } from '../../../src/actors/command-client.ts';
 import type { Clock } from '../../../src/platform/clock.ts';
 import type { EventLog } from '../../../src/events/event-log.ts';
 import { newPostId } from '../../../src/network/model/values/post-id.ts';
-import { parseHandle, runsStream, userIdOf, userStreamOf, type CommandId } from '../../../src/events/ids.ts';
+import { parseAccountKey, runsStream, userIdOf, userStreamOf, type CommandId } from '../../../src/events/ids.ts';
 import { createMemoryLog } from '../../../src/events/memory-log.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
 import { createMetrics } from '../../../src/platform/metrics.ts';
@@ -61,8 +61,8 @@ function createCluster() {
     return { id, shared, membership, host: host!, metrics, stop, commands: createCommandClient({ decider, ...shared }) };
   }
 
-  const userOf = (name: string) => userIdOf(parseHandle(name)!, log.namespace);
-  const register = (name: string): Command => ({ type: 'RegisterUser', handle: parseHandle(name)!, name, passwordHash: '$' });
+  const userOf = (name: string) => userIdOf(parseAccountKey(name)!, log.namespace);
+  const register = (name: string): Command => ({ type: 'RegisterUser', handle: parseAccountKey(name)!, name, passwordHash: '$' });
   const events = async (name: string) => {
     const types: string[] = [];
     for await (const batch of log.read(userStreamOf(userOf(name))))

@@ -3,7 +3,7 @@ import type { Command } from '../../../src/actors/decider.ts';
 import { commandMessage, newestFormat } from '../../../src/actors/messages.ts';
 import type { EventLog } from '../../../src/events/event-log.ts';
 import { newPostId } from '../../../src/network/model/values/post-id.ts';
-import { parseHandle, type CommandId } from '../../../src/events/ids.ts';
+import { parseAccountKey, type CommandId } from '../../../src/events/ids.ts';
 import { NoResponders } from '../../../src/transport/transport.ts';
 import { createGate, startNode } from './actor-node.ts';
 import { bob, deadlineIn } from '../../support/given.ts';
@@ -160,7 +160,7 @@ describe('a node rejects, counts and logs a message', () => {
   const validMessage = async () => {
     const node = await startNode();
     const ann = node.userOf('ann');
-    const command: Command = { type: 'RegisterUser', handle: parseHandle('ann')!, name: 'Ann', passwordHash: '$' };
+    const command: Command = { type: 'RegisterUser', handle: parseAccountKey('ann')!, name: 'Ann', passwordHash: '$' };
     const deadline = deadlineIn(node.clock, 1_000);
     const message = commandMessage([{ userId: ann, commandId: 'c1' as CommandId, clientChose: true, deadline, command }], decider);
     return { node, ann, message, body: message.body as Record<string, unknown>, command };

@@ -7,7 +7,7 @@ import type { Studio } from '../../../src/operations/demo/studio.ts';
 import type { Town } from '../../../src/operations/demo/town.ts';
 import { seededRandom } from '../../../src/platform/random.ts';
 import type { DomainEvent } from '../../../src/events/event-types.ts';
-import { newCommandId, parseHandle, userIdOf } from '../../../src/events/ids.ts';
+import { newCommandId, parseAccountKey, userIdOf } from '../../../src/events/ids.ts';
 import { hashPassword } from '../../../src/gateway/sessions/passwords.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
 import { readAll } from '../../support/whole-log.ts';
@@ -36,7 +36,7 @@ async function startSystem() {
   const count = async (matches: (event: DomainEvent) => boolean) =>
     (await readAll(realLog)).flatMap(({ events }) => events).filter((event) => matches(event)).length;
   const register = async (name: string, password: string) => {
-    const handle = parseHandle(name)!;
+    const handle = parseAccountKey(name)!;
     await send(userIdOf(handle, realLog.namespace), { type: 'RegisterUser', handle, name, passwordHash: await hashPassword(password) });
   };
   return { seedDemo, registered, count, register };

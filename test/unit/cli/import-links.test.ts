@@ -5,12 +5,12 @@ import { describe, expect, it } from 'vitest';
 import type { CommandClient } from '../../../src/actors/command-client.ts';
 import type { Command } from '../../../src/actors/decider.ts';
 import { importNetwork } from '../../../src/import/import-network.ts';
-import { parseHandle, userIdOf, type UserId } from '../../../src/events/ids.ts';
+import { parseAccountKey, userIdOf, type UserId } from '../../../src/events/ids.ts';
 import { systemClock } from '../../../src/platform/clock.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 
 const namespace = '2b5e0d3c-7f5a-4d55-9f0e-6a3f3a4b0c11';
-const nameOf = new Map(['ada', 'ben', 'cat', 'dan'].map((handle) => [userIdOf(parseHandle(handle)!, namespace), handle]));
+const nameOf = new Map(['ada', 'ben', 'cat', 'dan'].map((handle) => [userIdOf(parseAccountKey(handle)!, namespace), handle]));
 
 /** Imports the files, and describes the post and reaction commands in the order in which they completed. */
 async function importedActions(posts: string, reactions?: string): Promise<string[]> {

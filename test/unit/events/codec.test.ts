@@ -10,7 +10,7 @@ import { eventTypes } from '../../../src/network/events.ts';
 import type { DomainEvent, EventType } from '../../../src/events/event-types.ts';
 import { membersOnlyStream } from '../../../src/network/instance/members-only/events.ts';
 import { linkPreviewsStream } from '../../../src/network/content/link-previews/events.ts';
-import type { Handle } from '../../../src/platform/handle.ts';
+import type { AccountKey } from '../../../src/platform/handle.ts';
 import type { PostId } from '../../../src/network/model/values/post-id.ts';
 import type { DecisionId } from '../../../src/network/moderation/decisions/events.ts';
 import type { ReportId } from '../../../src/network/model/values/report-id.ts';
@@ -20,7 +20,7 @@ import { rememberedSettingsStream } from '../../../src/network/instance/remember
 import { outboundStream } from '../../../src/network/instance/outbound/events.ts';
 import type { ConversationId, MessageId } from '../../../src/network/messaging/direct-messages/events.ts';
 import { erasureStreams } from '../../../src/network/instance/erasure/events.ts';
-import { serverIdentityStream } from '../../../src/network/federation/server/events.ts';
+import { serverIdentityStream } from '../../../src/network/instance/members-only/federating.ts';
 import { rewindsStream, type CommandId, type RunId, type StreamName, type UserId } from '../../../src/events/ids.ts';
 import { deliveryProgressStream } from '../../../src/network/federation/delivery/outbox/events.ts';
 
@@ -58,7 +58,7 @@ const version1: Record<
     recordedOf(
       {
         type: 'UserRegistered',
-        handle: 'ada_l' as Handle,
+        handle: 'ada_l' as AccountKey,
         name: 'Ada Lövelace',
         passwordHash: '$argon2id$v=19$m=19456,t=2,p=1$c2FsdA$aGFzaA',
       },

@@ -3,7 +3,7 @@ import { html } from '../../../platform/html.ts';
 import { route } from '../route.ts';
 import { orNotFound } from '../transport/errors.ts';
 import { readSiteInfo } from './site-info.ts';
-import { serverActorName } from '../../../network/federation/activities/documents/actor.ts';
+import { serverActorName } from '../../../text/handles.ts';
 import { activityMediaType } from '../../../network/federation/protocol/document.ts';
 import { actorUri, serverActorUri } from '../../../network/federation/protocol/local-uris.ts';
 import { isSiteFederating } from '../../../network/instance/members-only/federating.ts';

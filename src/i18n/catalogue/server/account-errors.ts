@@ -26,12 +26,12 @@ export const accountErrorTexts = {
     ar: 'اسم المستخدم هذا محجوز.',
   },
   'error.handleInvalid': {
-    en: 'A username can only contain letters (a to z), numbers and underscores, up to {max} characters.',
-    de: 'Ein Nutzername darf nur Buchstaben (a bis z), Ziffern und Unterstriche enthalten, höchstens {max} Zeichen.',
-    es: 'El nombre de usuario solo puede contener letras (a-z), números y guiones bajos, hasta {max} caracteres.',
-    fr: 'Un nom d’utilisateur ne peut contenir que des lettres (a à z), des chiffres et des tirets bas, {max} caractères au maximum.',
-    ja: 'ユーザー名は半角英数字とアンダースコアで{max}文字以内にしてください。',
-    ar: 'يقبل اسم المستخدم الأحرف اللاتينية والأرقام والشرطة السفلية فقط، وطوله الأقصى {max}.',
+    en: 'A username can only contain letters (a to z), numbers, underscores and single dots between them, up to {max} characters.',
+    de: 'Ein Nutzername darf nur Buchstaben (a bis z), Ziffern, Unterstriche und einzelne Punkte dazwischen enthalten, höchstens {max} Zeichen.',
+    es: 'El nombre de usuario solo puede contener letras (a-z), números, guiones bajos y puntos sueltos entre ellos, hasta {max} caracteres.',
+    fr: 'Un nom d’utilisateur ne peut contenir que des lettres (a à z), des chiffres, des tirets bas et des points isolés entre eux, {max} caractères au maximum.',
+    ja: 'ユーザー名は半角英数字、アンダースコア、その間の連続しないドットで{max}文字以内にしてください。',
+    ar: 'يقبل اسم المستخدم الأحرف اللاتينية والأرقام والشرطة السفلية والنقاط المفردة بينها فقط، وطوله الأقصى {max}.',
   },
   'error.passwordTooShort': {
     en: 'Your password must have at least {min} characters.',

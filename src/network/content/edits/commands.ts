@@ -3,7 +3,7 @@ import { field } from '../../../events/fields.ts';
 import { limits } from '../../../config/limits.ts';
 import type { PollsState } from '../polls/commands.ts';
 import { parseDetails, type PostsState } from '../posts/commands.ts';
-import { hasOtherContent, isPublicOrUnlisted } from '../posts/details.ts';
+import { formatOfDetails, hasOtherContent, isPublicOrUnlisted } from '../posts/details.ts';
 import { importedTextRejection, postTextRejection } from '../posts/text-rules.ts';
 import { isLinkPreview } from '../../model/values/link-preview.ts';
 import { isPostHistory } from '../posts/history.ts';
@@ -38,6 +38,7 @@ const rejections = [
 const editPost = defineCommand('EditPost', {
   rateLimit: { charges: postCharges },
   format: 6,
+  requiredFormat: formatOfDetails,
   fields: {
     postId: field.id(parsePostId),
     number: field.anyNumber,

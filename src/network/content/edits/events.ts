@@ -1,7 +1,7 @@
 import { defineEvent, isId, isText, type EventType } from '../../../events/event-types.ts';
 import { userIdOf, type UserId } from '../../../events/ids.ts';
-import type { Handle } from '../../../platform/handle.ts';
-import { isFederated, isPostDetails, mentionedHandles, type PostDetails, hasChannelOrTopics } from '../posts/details.ts';
+import type { AccountKey } from '../../../platform/handle.ts';
+import { isFederated, isPostDetails, mentionedKeys, type PostDetails, hasChannelOrTopics } from '../posts/details.ts';
 import { editedElsewhereAt, isPostHistory } from '../posts/history.ts';
 import type { PostHistory, PostRow } from '../../model/rows/post-row.ts';
 import type { PostId } from '../../model/values/post-id.ts';
@@ -21,9 +21,20 @@ export type PostEdited = {
   /** An edit cannot change `visibility` and `channel`, which are repeated to save consumers a lookup. `poll` is present only if this edit changes it. */
   readonly details?: Pick<
     PostDetails,
-    'contentWarning' | 'sensitive' | 'language' | 'media' | 'visibility' | 'poll' | 'data' | 'mentions' | 'remote' | 'channel' | 'topics'
+    | 'contentWarning'
+    | 'sensitive'
+    | 'language'
+    | 'media'
+    | 'visibility'
+    | 'poll'
+    | 'data'
+    | 'mentions'
+    | 'resolvedNames'
+    | 'remote'
+    | 'channel'
+    | 'topics'
   >;
-  /** The handles that the previous version mentioned. These users are not notified again. */
+  /** The keys that the previous version mentioned. These users are not notified again. */
   readonly formerHandles?: readonly string[];
   /** The edit was imported from a personal archive, and notifies nobody. */
   readonly history?: Pick<PostHistory, 'editedAt'>;
@@ -44,28 +55,30 @@ export const editEvents = {
       true?,
     ]
   >({
-    version: 5,
-    generation: 8,
+    version: 6,
+    generation: 9,
     // Version 1 could not change a poll, and had no history or data. Version 2 had no channel or topics, and version 3 no corrections.
-    // In version 4, a correction had no `editedAt`.
+    // In version 4, a correction had no `editedAt`. Version 5 had no `resolvedNames`.
     oldest({ details, history, isCorrection }) {
+      if (details?.resolvedNames) return { version: 6, generation: 9 };
       if (isCorrection) return history?.editedAt === undefined ? { version: 4, generation: 7 } : { version: 5, generation: 8 };
       if (hasChannelOrTopics(details)) return { version: 3, generation: 6 };
       return (details?.poll ?? details?.data ?? history) || isFederated(details) || hasClips(details?.media)
         ? { version: 2, generation: 5 }
         : { version: 1, generation: 4 };
     },
-    upcasters: { 1: (fields) => fields, 2: (fields) => fields, 3: (fields) => fields, 4: (fields) => fields },
+    upcasters: { 1: (fields) => fields, 2: (fields) => fields, 3: (fields) => fields, 4: (fields) => fields, 5: (fields) => fields },
     personal: ['text', 'details', 'formerHandles'],
     affects: ['cache', 'timelines'],
     ifUndone: keepEdits,
     ifLost: {
       recreate: [
         `select a.author_id as owner, id as "postId", a.edit_count as number, a.text,
-            array(select handle from rebuilt.mentions where post_id = id) as "formerHandles",
+            array(select user_key from rebuilt.mentions where post_id = id) as "formerHandles",
             (select jsonb_object_agg(key, value) from jsonb_each(jsonb_build_object(
               'contentWarning', a.content_warning, 'sensitive', nullif(a.sensitive, false), 'language', a.language, 'media', a.media::jsonb,
-              'data', a.data, 'mentions', a.listed_mentions::jsonb, 'remote', a.remote::jsonb, 'topics', string_to_array(a.topics, ' '),
+              'data', a.data, 'mentions', a.listed_mentions::jsonb, 'resolvedNames', a.resolved_names::jsonb,
+              'remote', a.remote::jsonb, 'topics', string_to_array(a.topics, ' '),
               'visibility', ${visibilitySql('b')},
               'channel', case when ${hasCustomAudience('b')} then jsonb_strip_nulls(jsonb_build_object('id', b.channel_id, 'open', nullif(b.in_open_channel, false))) end,
               'poll', nullif(a.poll, b.poll)::jsonb)) where value <> 'null') as details
@@ -115,28 +128,37 @@ export const editEvents = {
 /** A mention can give access to a post. A recreated edit must therefore end those that it drops, and add none. */
 function withoutNewMentions(row: Row): Row {
   const edit = row as unknown as Texts;
-  return { ...row, formerHandles: [...new Set([...(edit.formerHandles ?? []), ...mentionedHandles(edit)])] };
+  return { ...row, formerHandles: [...new Set([...(edit.formerHandles ?? []), ...mentionedKeys(edit)])] };
 }
 
 type Texts = Pick<PostEdited, 'text' | 'details' | 'formerHandles' | 'history'>;
 
-/** The handles that the edit adds or removes. */
-export function changedHandles({ text, details, formerHandles = [] }: Texts): string[] {
-  const handles = mentionedHandles({ text, details });
-  return [...handles.filter((each) => !formerHandles.includes(each)), ...formerHandles.filter((each) => !handles.includes(each))];
+/** The mentions that the edit adds or removes. */
+export function changedKeys({ text, details, formerHandles = [] }: Texts): AccountKey[] {
+  const [keys, former] = [mentionedKeys({ text, details }), formerHandles as readonly AccountKey[]];
+  return [...keys.filter((each) => !former.includes(each)), ...former.filter((each) => !keys.includes(each))];
 }
 
 export function newlyMentioned({ text, details, formerHandles = [], history }: Texts, namespace: string): UserId[] {
   if (history) return [];
-  return mentionedHandles({ text, details }).flatMap((handle) =>
-    formerHandles.includes(handle) ? [] : userIdOf(handle as Handle, namespace),
-  );
+  return mentionedKeys({ text, details }).flatMap((key) => (formerHandles.includes(key) ? [] : userIdOf(key, namespace)));
 }
 
 /** Applies an edit to a row in memory, with the same result as the projection. */
 export function rowAfterEdit(before: PostRow, { text, details, number, history, isCorrection }: PostEdited, time: number): PostRow {
-  const { media: _media, data: _data, linkPreview: _preview, mentions: _mentions, topics: _topics, ...row } = before;
-  const { contentWarning = null, sensitive = false, language = null, media, poll, data, mentions, remote, topics } = details ?? {};
+  const { media: _media, data: _data, linkPreview: _preview, mentions: _mentions, resolvedNames: _names, topics: _topics, ...row } = before;
+  const {
+    contentWarning = null,
+    sensitive = false,
+    language = null,
+    media,
+    poll,
+    data,
+    mentions,
+    resolvedNames,
+    remote,
+    topics,
+  } = details ?? {};
   return {
     ...row,
     text,
@@ -147,6 +169,7 @@ export function rowAfterEdit(before: PostRow, { text, details, number, history, 
     ...(poll && { poll }),
     ...(data && { data }),
     ...(mentions && { mentions }),
+    ...(resolvedNames && { resolvedNames }),
     ...(remote && { remote }),
     ...(topics && { topics }),
     edited: { at: editedElsewhereAt({ details, history }, time) ?? (isCorrection ? null : time), count: number },

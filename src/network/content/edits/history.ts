@@ -35,7 +35,7 @@ async function countReadableVersions(post: PostRow, { services, viewerId }: Cont
     name: 'readable versions',
     text: `select ${isInBaseAudience('$2', 'posts')} or mentions.place = posts.place as "readsAll",
         (select count(*)::int from ${live}.post_edits where post_id = $1 and post_edits.place >= mentions.place) as "sinceMention"
-      from ${live}.posts left join ${live}.mentions on post_id = $1 and handle = (select handle from ${live}.users where id = $2)
+      from ${live}.posts left join ${live}.mentions on post_id = $1 and user_key = (select user_key from ${live}.users where id = $2)
       where posts.id = $1`,
     values: [post.id, viewerId],
   });

@@ -6,7 +6,7 @@ import { doesFollow, type UserSql } from '../../visibility/accounts-sql.ts';
 const needsNoApproval = (user: UserSql): string => `(${user} = permit.author_id or ${user}::text = any(permit.allowed)
   or (permit.interaction = 'reply' and (
     exists (select from ${live}.posts ruled where ruled.id = permit.post_id and ruled.parent_author_id = ${user})
-    or exists (select from ${live}.mentions named join ${live}.users who using (handle) where named.post_id = permit.post_id and who.id = ${user}))))`;
+    or exists (select from ${live}.mentions named join ${live}.users who using (user_key) where named.post_id = permit.post_id and who.id = ${user}))))`;
 
 /** Only the author's server knows the follows between two remote users. */
 const mayRequest = (user: UserSql): string => `(permit.on_request && array['everybody', ${user}::text]

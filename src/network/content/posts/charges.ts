@@ -1,7 +1,7 @@
 import { userIdOf, type UserId } from '../../../events/ids.ts';
-import type { Handle } from '../../../platform/handle.ts';
+import type { AccountKey } from '../../../platform/handle.ts';
 import { bystanderCharge, createCharge, directCharge, type Charge } from '../../instance/rate-limits/charges.ts';
-import { mentionedHandles, type PostDetails } from './details.ts';
+import { mentionedKeys, type PostDetails } from './details.ts';
 import { longestPostText } from './text-rules.ts';
 
 interface ChargedPost {
@@ -15,9 +15,9 @@ interface ChargedPost {
 /** The rate limit charges for a post: one for the post itself, and one for each user it notifies. */
 export function postCharges({ text, inReplyTo, details, formerHandles = [] }: ChargedPost, author: UserId, namespace: string): Charge[] {
   // A longer text is rejected anyway.
-  const handles = mentionedHandles({ text: text.slice(0, longestPostText), details });
-  const addressed = new Set(handles.map((handle) => userIdOf(handle as Handle, namespace)));
-  for (const handle of formerHandles) addressed.delete(userIdOf(handle as Handle, namespace));
+  const keys = mentionedKeys({ text: text.slice(0, longestPostText), details });
+  const addressed = new Set(keys.map((key) => userIdOf(key, namespace)));
+  for (const key of formerHandles) addressed.delete(userIdOf(key as AccountKey, namespace));
   for (const other of [inReplyTo, details?.quote]) if (other?.authorId) addressed.add(other.authorId);
   addressed.delete(author);
   const participants = (details?.to ?? []).filter((other) => !addressed.has(other));

@@ -1,6 +1,7 @@
 import { isDataJson } from '../../model/values/data.ts';
 import {
   externalIdOf,
+  formatOfDetails,
   hasOtherContent,
   isRequestedDetails,
   type RequestedDetails,
@@ -94,16 +95,18 @@ export type CreatePost = Typed<'CreatePost', typeof createFields>;
 export const createPost = defineCommand('CreatePost', {
   rateLimit: { charges: postCharges, without: withoutBystanders },
   format: 3,
+  requiredFormat: formatOfDetails,
   fields: createFields,
   fingerprint({ text, inReplyTo, details, channel, quotePolicy, externalId }) {
     const baseFields: unknown[] = [text, inReplyTo?.postId ?? null, ...(isQuoteRestriction(quotePolicy) ? [quotePolicy] : [])];
     if (externalId) baseFields.push({ externalId });
     // The channel of a reply comes from a lookup.
     if (channel && !inReplyTo) baseFields.push(channel.id);
-    // `to` and `mentions` come from lookups, and may differ in a retry.
+    // These details come from lookups, and may differ in a retry.
     if (
       details === undefined ||
-      (Object.keys(details).every((name) => name === 'to' || name === 'mentions') && Object.keys(details).length > 0)
+      (Object.keys(details).every((name) => name === 'to' || name === 'mentions' || name === 'resolvedNames') &&
+        Object.keys(details).length > 0)
     )
       return baseFields;
     const { contentWarning = null, sensitive = null, language = null, visibility = null } = details;
@@ -127,6 +130,7 @@ export const createPost = defineCommand('CreatePost', {
 /** Creates a post from a personal archive: see `PostHistory`. */
 const importPost = defineCommand('ImportPost', {
   format: 7,
+  requiredFormat: formatOfDetails,
   fields: { ...migratableFields, history: field.matching(isPostHistory) },
   isValid: ({ history, inReplyTo }) => !(history.parentUnavailable && inReplyTo),
   fingerprint: ['postId'],
@@ -218,7 +222,7 @@ export function parseDetails(details: unknown): RequestedDetails | undefined {
   if (data !== undefined && !isDataJson(data)) return undefined;
   if ((quote && !postReference.rules.parse(quote)) || (poll && !isValidPoll(poll))) return undefined;
   if (details.topics && !areValidTopics(details.topics)) return undefined;
-  if ((details.mentions?.length ?? 0) > limits.mentionsMax) return undefined;
+  if ([details.mentions, details.resolvedNames].some((list = []) => list.length > limits.mentionsMax)) return undefined;
   if (to.length > limits.addresseesMax || !to.every((id) => parseUserId(id))) return undefined;
   if (contentWarning.length > limits.postBytesMax || language.length > languageLengthMax) return undefined;
   return isStorable(contentWarning) && isStorable(language) && (!media || isWithinMediaLimits(media)) ? details : undefined;

@@ -11,6 +11,10 @@ import { isRemoteOrigin, type RemoteContent } from '../../model/values/remote.ts
 import { type PostChannel, isPostChannel } from '../../model/values/channel.ts';
 import { isCustomAudience, isRestrictedAudience, type CustomAudience, type RestrictedAudience } from '../../model/values/audience.ts';
 import type { PostRow } from '../../model/rows/post-row.ts';
+import { limits } from '../../../config/limits.ts';
+import type { AccountKey } from '../../../platform/handle.ts';
+import { handlesIn, isRemoteHandle } from '../../../text/addresses.ts';
+import { isResolvedName, keyOfName, type ResolvedName } from '../../model/values/resolved-names.ts';
 
 /** The optional parts of a post. A field is absent if it has its default value. */
 export interface PostDetails {
@@ -32,8 +36,10 @@ export interface PostDetails {
   readonly data?: DataJson;
   /** Participants of the thread who are notified although the text does not mention them. */
   readonly to?: readonly UserId[];
-  /** Replaces the mentions in the text. A post has it if it is remote, mentions remote users, or lists its mentions. Use `mentionedHandles`. */
+  /** The keys of the mentioned users, which replace the mentions in the text. A post has it if it is remote, mentions remote users, or lists its mentions. Use `mentionedKeys`. */
   readonly mentions?: readonly string[];
+  /** The names in the text that are not keys. */
+  readonly resolvedNames?: readonly ResolvedName[];
   readonly remote?: RemoteContent;
   /** The product's id of a post that it has migrated. Such a post notifies nobody, and its `postId` has the time when it was written. */
   readonly migratedId?: string;
@@ -92,12 +98,20 @@ export function visibilityNameOf(details: PostDetails | undefined): 'PUBLIC' | '
 /** Federation needs event generation 5. */
 export const isFederated = (details: PostDetails | undefined): boolean => (details?.mentions ?? details?.remote) !== undefined;
 
-/** The handles that a post mentions, from its event, command or row. In a remote post, `@ada` need not be our Ada. */
-export function mentionedHandles(
-  post: { readonly text: string; readonly details?: PostDetails | undefined } & Pick<PostDetails, 'mentions'>,
-): readonly string[] {
-  return post.details?.mentions ?? post.mentions ?? extractEntities(post.text).handles;
+/** The keys of the users whom a post mentions, from its event, command or row. In a remote post, `@ada` need not be our Ada. */
+export function mentionedKeys(
+  post: { readonly text: string; readonly details?: PostDetails | undefined } & Pick<PostDetails, 'mentions' | 'resolvedNames'>,
+): readonly AccountKey[] {
+  const listed = post.details?.mentions ?? post.mentions;
+  const resolvedNames = post.details?.resolvedNames ?? post.resolvedNames;
+  if (listed || !resolvedNames) return (listed ?? extractEntities(post.text).handles) as readonly AccountKey[];
+  const names = handlesIn(post.text).filter((name) => !isRemoteHandle(name));
+  return [...new Set(names.slice(0, limits.mentionsMax).flatMap((name) => keyOfName(name, resolvedNames) ?? []))];
 }
+
+/** For a command's `requiredFormat`. */
+export const formatOfDetails = ({ details }: { readonly details?: PostDetails | undefined }): number | undefined =>
+  details?.resolvedNames && 11;
 
 /** Whether a new post notifies nobody, because it was written elsewhere before. */
 export const isSilent = ({
@@ -130,6 +144,7 @@ const detailChecks: { readonly [Name in keyof PostDetails]-?: (value: unknown) =
   poll: (poll) => isRecord(poll) && isListOf(poll['options'], isText) && Number.isSafeInteger(poll['endsAt']),
   data: isText,
   mentions: (handles) => Array.isArray(handles) && handles.every(isId),
+  resolvedNames: (names) => isListOf(names, isResolvedName),
   remote: isRemoteOrigin,
   migratedId: isId,
   externalId: isId,

@@ -37,8 +37,8 @@ type PostCreatedFields =
 
 export const postEvents = {
   PostCreated: defineEvent<PostCreated, PostCreatedFields>({
-    version: 7,
-    generation: 8,
+    version: 8,
+    generation: 9,
     personal: ['text', 'details'],
     affects: ['cache', 'timelines'],
     ifUndone: 'harmless',
@@ -54,6 +54,7 @@ export const postEvents = {
       ],
     },
     oldest({ details, history }) {
+      if (details?.resolvedNames) return { version: 8, generation: 9 };
       if (details?.editedAt !== undefined) return { version: 7, generation: 8 };
       if (details?.externalId !== undefined || (history && (details?.migratedId ?? details?.channel))) return { version: 6, generation: 7 };
       if (details?.migratedId !== undefined || hasChannelOrTopics(details)) return { version: 5, generation: 6 };
@@ -87,7 +88,7 @@ export const postEvents = {
     },
     // Version 1 had no details, version 2 had fewer, version 3 had no history, data or quote policy, and version 4 had no `migratedId`,
     // channel or topics. Version 5 had no `externalId`, and its history was neither migrated nor in a channel.
-    // Version 6 had no `editedAt` in its details. The other fields are the same.
+    // Version 6 had no `editedAt` in its details, and version 7 no `resolvedNames`. The other fields are the same.
     upcasters: {
       1: (fields) => fields,
       2: (fields) => fields,
@@ -95,6 +96,7 @@ export const postEvents = {
       4: (fields) => fields,
       5: (fields) => fields,
       6: (fields) => fields,
+      7: (fields) => fields,
     },
   }),
 

@@ -1,28 +1,32 @@
 import { limits } from '../../../config/limits.ts';
-import type { Handle } from '../../../platform/handle.ts';
+import type { AccountKey, Handle } from '../../../platform/handle.ts';
 import { handlesIn, isRemoteHandle } from '../../../text/addresses.ts';
 import { checkFederates } from '../../identity/privacy/reach.ts';
 import type { Context } from '../../model/context.ts';
 import type { PostDetails } from './details.ts';
 import { longestPostText } from './text-rules.ts';
 import { badUserInput } from '../../../gateway/errors.ts';
-import { parseUserInput, findRegistered } from '../../model/lookups.ts';
+import { resolveUserId, findRegistered } from '../../model/lookups.ts';
 import { fail, type Result } from '../../model/result.ts';
 import type { PostChannel } from '../../model/values/channel.ts';
+import { findHolder } from '../../model/handle-holders.ts';
+import { keyOfName, type ResolvedName } from '../../model/values/resolved-names.ts';
+
+/** A text with what its names stand for. */
+export interface NamedText extends Pick<PostDetails, 'resolvedNames'> {
+  readonly text: string;
+}
 
 /**
  * Returns `details.mentions` for a post whose author lists the mentioned users, by id or handle. Suspended and deleted users stay in the
  * list without any effect, so that a retry still succeeds.
  * @throws BAD_USER_INPUT
  */
-export async function resolveListedMentions(
-  { services }: Context,
-  users: readonly string[],
-): Promise<Result<Pick<PostDetails, 'mentions'>>> {
+export async function resolveListedMentions(context: Context, users: readonly string[]): Promise<Result<Pick<PostDetails, 'mentions'>>> {
   if (users.length > limits.mentionsMax) throw badUserInput(`"mentions" can have at most ${limits.mentionsMax} entries.`);
-  const ids = [...new Set(users.map((user) => parseUserInput(user, services)))];
+  const ids = [...new Set(await Promise.all(users.map((user) => resolveUserId(user, context))))];
   if (!ids.every((id) => id !== undefined)) return fail('user-not-found', 'mentions');
-  const mentions = await findRegistered(services, ids);
+  const mentions = await findRegistered(context.services, ids);
   if (mentions.some(isRemoteHandle)) throw badUserInput('"mentions" can list only local users. Mention a remote user in the text instead.');
   return mentions.length < ids.length ? fail('user-not-found', 'mentions') : { ok: true, mentions };
 }
@@ -30,21 +34,45 @@ export async function resolveListedMentions(
 /** Whether the author listed the mentions. A list that comes from the text always has a remote user. */
 export const hasListedMentions = ({ mentions }: Pick<PostDetails, 'mentions'>): boolean => mentions?.some(isRemoteHandle) === false;
 
+const localNamesIn = (text: string): Handle[] =>
+  text.length > longestPostText || !/[@\uff20]/.test(text)
+    ? []
+    : (handlesIn(text).filter((name) => !isRemoteHandle(name)) as Handle[]).slice(0, limits.mentionsMax);
+
+/** Returns `details.resolvedNames` for a text. A name that the previous version had keeps its meaning. */
+export async function resolveNames(context: Context, text: string, previous?: NamedText): Promise<Pick<PostDetails, 'resolvedNames'>> {
+  const names = localNamesIn(text);
+  if (names.length === 0) return {};
+  await context.services.hydration.attachCache(context.loaders);
+  const kept = localNamesIn(previous?.text ?? '');
+  const resolve = async (name: Handle): Promise<readonly ResolvedName[]> => {
+    if (kept.includes(name)) return previous!.resolvedNames?.filter(([each]) => each === name) ?? [];
+    const holder = await findHolder(name, context);
+    return holder && holder.account?.key !== name ? [[name, holder.account?.key ?? null]] : [];
+  };
+  const resolvedNames = (await Promise.all(names.map(resolve))).flat();
+  return resolvedNames.length > 0 ? { resolvedNames } : {};
+}
+
 /**
  * Returns `details.mentions` for a text that mentions remote users, and nothing for any other. An address that cannot be found stays plain text,
  * so a slow server never keeps a user from posting. So does every address in a channel, about which no other server may be asked.
  */
 export async function resolveMentions(
   context: Context,
-  text: string,
+  { text, resolvedNames }: NamedText,
   channel: PostChannel | undefined,
 ): Promise<Pick<PostDetails, 'mentions'>> {
   const { fediverse } = context.services;
   const handles = fediverse && !channel && text.length <= longestPostText ? handlesIn(text).slice(0, limits.remoteMentionsMax) : [];
   if (!fediverse || !handles.some(isRemoteHandle) || (await checkFederates(context, 'text'))) return {};
   const found = await Promise.all(
-    handles.map(async (handle) => (isRemoteHandle(handle) ? (await fediverse.findAccount(context, handle as Handle))?.handle : handle)),
+    handles.map(async (handle) =>
+      isRemoteHandle(handle)
+        ? ((await fediverse.findAccount(context, handle as Handle))?.handle as AccountKey | undefined)
+        : keyOfName(handle, resolvedNames),
+    ),
   );
-  const mentions = [...new Set(found)].filter((handle) => handle !== undefined);
+  const mentions = [...new Set(found)].filter((key) => key !== undefined);
   return mentions.some(isRemoteHandle) ? { mentions } : {};
 }

@@ -42,6 +42,7 @@ export function toNewPostRow(
     ...(details?.poll && { poll: details.poll }),
     ...(details?.data && { data: details.data }),
     ...(details?.mentions && { mentions: details.mentions }),
+    ...(details?.resolvedNames && { resolvedNames: details.resolvedNames }),
     ...(details?.remote && { remote: details.remote }),
     ...(details?.migratedId && { migratedId: details.migratedId }),
     ...(details?.externalId && { externalId: details.externalId }),

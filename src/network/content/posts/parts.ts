@@ -1,6 +1,6 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { EventContext } from '../../../projections/tables/table.ts';
-import { isPublic, mentionedHandles } from './details.ts';
+import { isPublic, mentionedKeys } from './details.ts';
 import type { PostCreated, PostContent } from './events.ts';
 import { tagKeysOf } from '../../../text/tags.ts';
 
@@ -12,7 +12,7 @@ const postParts = {
   poll: ({ details }: PostCreated) => details?.poll,
   replyRule: ({ details }: PostCreated) => details?.answers,
   addressees: ({ details }: PostCreated) => details?.to,
-  mention: (post: PostCreated) => mentionedHandles(post)[0],
+  mention: (post: PostCreated) => mentionedKeys(post)[0],
 };
 
 type Part = keyof typeof postParts;

@@ -66,7 +66,7 @@ const readMentions = sharedStatement<UserColumns & { number: string }, 'posts'>(
   'mentions',
   ['posts'],
   `select post.number, ${userColumns} from unnest(asked.posts::uuid[]) with ordinality as post (id, number)
-    join ${live}.mentions on mentions.post_id = post.id join ${live}.users on users.handle = mentions.handle
+    join ${live}.mentions on mentions.post_id = post.id join ${live}.users on users.user_key = mentions.user_key
     where not ${isBlocked('asked.viewer', 'users.id')}
     order by post.number, mentions.number`,
 );

@@ -13,6 +13,7 @@ import { getPost, getPostByUrl, getPosts, listMentionedUsers } from './service/r
 import type { CreatePostInput as SchemaInput } from '../../model/graphql/schema.generated.ts';
 import { fromEnum } from '../../model/graphql/enums.ts';
 import { writtenAt, type PostRow } from '../../model/rows/post-row.ts';
+import { listMentionRanges } from './mention-ranges.ts';
 
 declare module '../../model/graphql/sources.ts' {
   interface Sources {
@@ -50,6 +51,7 @@ export const resolvers = {
     hashtags: ({ text }) => extractEntities(text).hashtags.map(({ name }) => name),
     topics: ({ topics = [] }) => topics,
     mentions: (post, _, context) => listMentionedUsers(context, post),
+    mentionRanges: (post, _, context) => listMentionRanges(context, post),
   },
 
   PostPayload: {

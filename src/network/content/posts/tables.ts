@@ -2,12 +2,12 @@ import type { UserId } from '../../../events/ids.ts';
 import { readModelTable } from '../../model/declarations/table.ts';
 import { profileImageKinds } from '../../identity/accounts/events.ts';
 import { createdAtOf, editedElsewhereAt } from './history.ts';
-import { isPublicOrUnlisted, isPublic, mentionedHandles, isSilent } from './details.ts';
+import { isPublicOrUnlisted, isPublic, mentionedKeys, isSilent } from './details.ts';
 import type { PostContent } from './events.ts';
 import { isErasedPreview } from '../link-previews/events.ts';
 import { siteImageOwner } from '../../instance/about/events.ts';
 import type { EventContext } from '../../../projections/tables/table.ts';
-import { changedHandles } from '../edits/events.ts';
+import { changedKeys } from '../edits/events.ts';
 import { isRemoteImage, uploadsAmong } from '../../model/values/image.ts';
 import { tagKeysOf } from '../../../text/tags.ts';
 import { publicTagsOf } from './parts.ts';
@@ -68,6 +68,7 @@ export const posts = readModelTable({
     data: 'text',
     link_preview: 'text',
     listed_mentions: 'text',
+    resolved_names: 'text',
     remote: 'text',
     quoted_id: 'uuid',
     // Null unless the author has restricted quotes.
@@ -144,6 +145,7 @@ export const posts = readModelTable({
       data: details?.data ?? null,
       link_preview: null,
       listed_mentions: details?.mentions ? JSON.stringify(details.mentions) : null,
+      resolved_names: details?.resolvedNames ? JSON.stringify(details.resolvedNames) : null,
       remote: details?.remote ? JSON.stringify(details.remote) : null,
       quoted_id: details?.quote?.postId ?? null,
       quote_policy: details?.quotePolicy ?? null,
@@ -179,6 +181,7 @@ export const posts = readModelTable({
       data: details?.data ?? null,
       link_preview: null,
       listed_mentions: details?.mentions ? JSON.stringify(details.mentions) : null,
+      resolved_names: details?.resolvedNames ? JSON.stringify(details.resolvedNames) : null,
       remote: details?.remote ? JSON.stringify(details.remote) : null,
       edited_at: editedElsewhereAt({ details, history }, time) ?? (isCorrection ? null : time),
       edit_count: number,
@@ -319,17 +322,17 @@ export const hashtags = readModelTable({
   onAccountDeletion: 'in-batches',
 });
 
-const toMentionRows = (post: PostContent) => mentionedHandles(post).map((handle, number) => ({ post_id: post.postId, handle, number }));
+const toMentionRows = (post: PostContent) => mentionedKeys(post).map((key, number) => ({ post_id: post.postId, user_key: key, number }));
 
 const toNewMentionRows = (post: PostContent, author: UserId, time: number) =>
   toMentionRows(post).map((mention) => ({ silent: isSilent(post), mentioned_by: author, mentioned_at: time, ...mention }));
 
-/** The handles that each post mentions. A handle only counts if its account existed when the mention was written. */
+/** The keys that each post mentions. A key only counts if its account existed when the mention was written. */
 export const mentions = readModelTable({
   name: 'mentions',
   columns: {
     post_id: 'uuid not null',
-    handle: 'text collate "C" not null',
+    user_key: 'text collate "C" not null',
     place: 'bigint not null',
     // The index of the mention within its post.
     number: 'int not null',
@@ -339,17 +342,18 @@ export const mentions = readModelTable({
     // Milliseconds since the epoch.
     mentioned_at: 'bigint not null',
   },
-  key: ['post_id', 'handle'],
-  indexes: { mentions_by_handle: '(handle, place)' },
+  key: ['post_id', 'user_key'],
+  indexes: { mentions_by_user: '(user_key, place)' },
   addedBy: {
     PostCreated: (post, { user, time }) => toNewMentionRows(post, user, createdAtOf(post, time)),
     // A mention that survives an edit keeps its position, so nobody is notified twice.
-    PostEdited: (edit, { user, time }) => toNewMentionRows(edit, user, time).filter(({ handle }) => !edit.formerHandles?.includes(handle)),
+    PostEdited: (edit, { user, time }) =>
+      toNewMentionRows(edit, user, time).filter(({ user_key }) => !edit.formerHandles?.includes(user_key)),
   },
   changedBy: { PostEdited: toMentionRows },
-  unless: 'not exists (select from schema.users where users.handle = new.handle and users.place < new.place)',
+  unless: 'not exists (select from schema.users where users.user_key = new.user_key and users.place < new.place)',
   removedBy: {
-    PostEdited: (edit) => changedHandles(edit).map((handle) => ({ post_id: edit.postId, handle })),
+    PostEdited: (edit) => changedKeys(edit).map((key) => ({ post_id: edit.postId, user_key: key })),
     PostDeleted: ({ postId }) => ({ post_id: postId }),
   },
   appendedByReplay: true,

@@ -3,7 +3,7 @@ import type { AnyEvent, History, Withdrawal } from '../../model/declarations/und
 import { describedAs } from '../../model/declarations/withdrawal.ts';
 import { rankOf, type RemovalAuthority } from '../removals/authority.ts';
 import { isErasedPost } from './redaction.ts';
-import { mentionedHandles, type PostDetails } from './details.ts';
+import { mentionedKeys, type PostDetails } from './details.ts';
 
 /** A post of the copy that is not deleted permanently. */
 interface Post {
@@ -51,7 +51,7 @@ function adapt(event: AnyEvent, { version, removedBy }: Post): AnyEvent[] {
   }
   if (removedBy) return [];
   const number = Number(version['number'] ?? 0) + 1;
-  return [type !== 'PostEdited' || event['number'] === number ? event : { ...event, number, formerHandles: mentionedHandles(content) }];
+  return [type !== 'PostEdited' || event['number'] === number ? event : { ...event, number, formerHandles: mentionedKeys(content) }];
 }
 
 function apply(posts: Map<unknown, Post>, event: AnyEvent): void {

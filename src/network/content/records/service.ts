@@ -5,7 +5,7 @@ import { badUserInput } from '../../../gateway/errors.ts';
 import { sendCommand } from '../../../gateway/send-command.ts';
 import type { Context } from '../../model/context.ts';
 import { encodeData } from '../../model/values/data-input.ts';
-import { findPost, parseUserInput, findRegistered } from '../../model/lookups.ts';
+import { findPost, resolveUserId, findRegistered } from '../../model/lookups.ts';
 import { parsePostId } from '../../model/values/post-id.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
 import { fail, toResult, type IdempotentInput, type Result } from '../../model/result.ts';
@@ -69,9 +69,9 @@ export async function deleteRecord(context: Context, input: DeleteRecordInput): 
 }
 
 /** A suspended or deleted user counts too, so that a retry still succeeds. */
-async function findRecipient({ services }: Context, input: unknown): Promise<UserId | undefined> {
-  const userId = typeof input === 'string' ? parseUserInput(input, services) : undefined;
-  return userId && (await findRegistered(services, [userId])).length > 0 ? userId : undefined;
+async function findRecipient(context: Context, input: unknown): Promise<UserId | undefined> {
+  const userId = typeof input === 'string' ? await resolveUserId(input, context) : undefined;
+  return userId && (await findRegistered(context.services, [userId])).length > 0 ? userId : undefined;
 }
 
 /** @throws BAD_USER_INPUT */

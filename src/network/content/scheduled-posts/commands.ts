@@ -5,6 +5,7 @@ import { postCharges, withoutBystanders } from '../posts/charges.ts';
 import { createPost, postFields, type CreatePost, type postCommands, type PostingState } from '../posts/commands.ts';
 import { parseScheduleId } from './schedule-id.ts';
 import { operatorOnly } from '../../model/values/operator-flag.ts';
+import { formatOfDetails } from '../posts/details.ts';
 
 // Any number of gateways may try to publish a post, and their read models may be stale. Each names the revision that it has read. The
 // author's actor accepts only the current revision, and records the post and the end of its schedule in one commit. A post is therefore
@@ -33,6 +34,7 @@ type State = ScheduleState & PostingState;
 /** The sender proposes `scheduleId`. A retry returns the original id. */
 const schedulePost = defineCommand('SchedulePost', {
   format: 8,
+  requiredFormat: formatOfDetails,
   fields: scheduleFields,
   fingerprint: (command) => [command.scheduledAt, ...createPost.fingerprintFields(asCreatePost(command))],
   decide(command, state: State) {
@@ -47,6 +49,7 @@ const schedulePost = defineCommand('SchedulePost', {
 
 const updateScheduledPost = defineCommand('UpdateScheduledPost', {
   format: 8,
+  requiredFormat: formatOfDetails,
   fields: {
     ...scheduleFields,
     /** The revision that the gateway has changed. Every gateway sends it, but it was released as optional. */
@@ -91,6 +94,7 @@ const publishScheduledPost = defineCommand('PublishScheduledPost', {
   // Charging at this point keeps an account from saving up posts for one burst.
   rateLimit: { charges: postCharges, without: withoutBystanders },
   format: 7,
+  requiredFormat: formatOfDetails,
   fields: { ...postFields, ...revisionFields },
   fingerprint: ['scheduleId', 'revision'],
   decide(command, state: State) {

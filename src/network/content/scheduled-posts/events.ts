@@ -21,16 +21,17 @@ const keepUnpublished: CarryOver = {
 };
 
 function oldestScheduled({ details, withServerKey }: { readonly details?: PostDetails; readonly withServerKey?: true }) {
+  if (details?.resolvedNames) return { version: 3, generation: 9 };
   if (withServerKey || hasChannelOrTopics(details)) return { version: 2, generation: 6 };
   return { version: 1, generation: 5 };
 }
 
 const latestScheduled = defineEvent('PostScheduled', {
-  version: 2,
-  generation: 6,
+  version: 3,
+  generation: 9,
   oldest: oldestScheduled,
-  // Version 1 had no `withServerKey`, channel or topics.
-  upcasters: { 1: (stored) => [...stored, null] },
+  // Version 1 had no `withServerKey`, channel or topics, and version 2 no `resolvedNames`.
+  upcasters: { 1: (stored) => [...stored, null], 2: (stored) => stored },
   fields: {
     scheduleId: field.id(parseScheduleId),
     revision: field.integer,

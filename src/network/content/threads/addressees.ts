@@ -1,5 +1,5 @@
 import { userIdOf, type UserId } from '../../../events/ids.ts';
-import type { Handle } from '../../../platform/handle.ts';
+import type { AccountKey } from '../../../platform/handle.ts';
 import { limits } from '../../../config/limits.ts';
 import { isBlocked } from '../../visibility/accounts-sql.ts';
 import type { Context } from '../../model/context.ts';
@@ -7,9 +7,10 @@ import { live } from '../../model/sql/live-schema.ts';
 import { isInAudience } from '../../visibility/sql.ts';
 import type { PostRow } from '../../model/rows/post-row.ts';
 import { createPostLoader } from '../../model/loaders/post-loader.ts';
-import { mentionedHandles } from '../posts/details.ts';
+import { mentionedKeys, type PostDetails } from '../posts/details.ts';
 import { handlesIn } from '../../../text/addresses.ts';
 import { longestPostText } from '../posts/text-rules.ts';
+import { keyOfName } from '../../model/values/resolved-names.ts';
 
 // Everyone who was notified about a post is also notified about replies to it. Users who left the thread stay listed, so that leaving is private.
 
@@ -29,7 +30,7 @@ const loadNotified = createPostLoader<{ readonly ids: readonly UserId[] }>(
       select id, 0 as rank from speakers where number = 1
       union all select unnest(array_remove(participants::uuid[] || quoted_author_id, null)), 0
         from ${live}.reply_addressees where post_id = wanted.id
-      union all select users.id, mentions.number + 1 from ${live}.mentions join ${live}.users using (handle) where post_id = wanted.id
+      union all select users.id, mentions.number + 1 from ${live}.mentions join ${live}.users using (user_key) where post_id = wanted.id
     ) notified where not ${isBlocked('$2::uuid', 'notified.id')}
     group by notified.id order by (select min(number) from speakers where speakers.id = notified.id), min(rank), notified.id) as ids
   from unnest($1::uuid[]) with ordinality as wanted (id, at) order by at`,
@@ -38,12 +39,12 @@ const loadNotified = createPostLoader<{ readonly ids: readonly UserId[] }>(
 /** The users whom the viewer's reply would notify, besides the post's author. */
 export async function findOtherParticipants(post: PostRow, context: Context): Promise<UserId[]> {
   const { id, author, inReplyTo } = post;
-  if (inReplyTo === null && mentionedHandles(post).length === 0) return [];
+  if (inReplyTo === null && mentionedKeys(post).length === 0) return [];
   const { ids } = await loadNotified(id, context);
   return ids.filter((user) => user !== author.id && user !== context.viewerId).slice(0, limits.addresseesMax);
 }
 
-export interface Mentioning {
+export interface Mentioning extends Pick<PostDetails, 'resolvedNames'> {
   readonly text: string;
   /** As in `PostDetails`. */
   readonly mentions?: readonly string[] | undefined;
@@ -52,14 +53,15 @@ export interface Mentioning {
 /** Returns the users for `details.to` of a new reply. It omits mentioned users, because the mention already notifies them. */
 export async function findReplyAddressees(
   parent: PostRow,
-  { text, mentions }: Mentioning,
+  { text, mentions, resolvedNames }: Mentioning,
   without: readonly string[],
   context: Context,
 ): Promise<UserId[]> {
   const { namespace } = context.services;
   const others = await findOtherParticipants(parent, context);
   if (others.length === 0 || text.length > longestPostText) return [];
-  const mentioned = (mentions ?? handlesIn(text)).map((handle) => userIdOf(handle as Handle, namespace));
+  const keys = (mentions as readonly AccountKey[] | undefined) ?? handlesIn(text).flatMap((name) => keyOfName(name, resolvedNames) ?? []);
+  const mentioned = keys.map((key) => userIdOf(key, namespace));
   return others.filter((user) => !mentioned.includes(user) && !without.includes(user));
 }
 

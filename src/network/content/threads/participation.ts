@@ -11,7 +11,7 @@ export const loadParticipation = createPostLoader<{ readonly takesPart: boolean 
         select post_id from ${live}.thread_links where thread_id = thread.id order by place desc limit ${limits.participationRepliesMax})) member
       join ${live}.posts on posts.id = member.id
       where posts.author_id = $2
-        or (exists (select from ${live}.mentions where post_id = posts.id and handle = (select handle from ${live}.users where id = $2) offset 0)
+        or (exists (select from ${live}.mentions where post_id = posts.id and user_key = (select user_key from ${live}.users where id = $2) offset 0)
         or exists (select from ${live}.notifications notified where (notified.place, notified.recipient) = (posts.place, $2)
           and kind not in ('FOLLOW', 'LIKE', 'REPOST') offset 0)) and ${isInAudience('$2', 'posts')}
     ) as "takesPart"

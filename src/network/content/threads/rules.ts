@@ -25,7 +25,7 @@ export const starterOf = (post: string): string =>
 export const ruleAllows = (user: UserSql, isFollowed: string): string => `(reply_rule.rule = 'everybody' or reply_rule.starter = ${user}
   or (reply_rule.rule = 'followed' and ${isFollowed})
   or (reply_rule.rule <> 'nobody' and exists (select from ${live}.mentions named
-    where named.post_id = reply_rule.thread_id and named.handle = (select who.handle from ${live}.users who where who.id = ${user}))))`;
+    where named.post_id = reply_rule.thread_id and named.user_key = (select who.user_key from ${live}.users who where who.id = ${user}))))`;
 
 /**
  * Whether a reply violates the reply controls that applied at its log position. This happens if a gateway accepted the reply just before it

@@ -1,5 +1,5 @@
 import type { Handle } from '../../../platform/handle.ts';
-import { isTimedId, parseHandle } from '../../../events/ids.ts';
+import { isTimedId, parseAccountKey } from '../../../events/ids.ts';
 
 // Other servers store these URIs forever, so their form must never change.
 
@@ -19,7 +19,7 @@ export const isLocalUri = (origin: string, uri: string): boolean => new URL(uri)
 
 export function parseActorUri(origin: string, uri: string): Handle | undefined {
   const prefix = actorUri(origin, '');
-  return uri.startsWith(prefix) ? parseHandle(uri.slice(prefix.length)) : undefined;
+  return uri.startsWith(prefix) ? parseAccountKey(uri.slice(prefix.length)) : undefined;
 }
 
 export function parseObjectUri(origin: string, uri: string): string | undefined {

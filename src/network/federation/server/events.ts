@@ -1,9 +1,6 @@
 import { defineEvent, type EventOf } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
-import type { StreamName } from '../../../events/ids.ts';
 import type { CarryOver } from '../../model/declarations/undo-rule.ts';
-
-export const serverIdentityStream = 'server-identity' as StreamName;
 
 /** Other servers have cached it. */
 const keepLatestKey: CarryOver = { keeps: 'the signing key for federation', carryOver: (undone) => undone.slice(-1) };

@@ -4,7 +4,8 @@ import { ConfigError } from '../../../config/config.ts';
 import type { EventLog } from '../../../events/event-log.ts';
 import type { SiteKey } from '../../../platform/site-key.ts';
 import type { NetworkServices } from '../../model/context.ts';
-import { serverIdentityStream, type ServerKeyCreated } from './events.ts';
+import { serverIdentityStream } from '../../instance/members-only/federating.ts';
+import type { ServerKeyCreated } from './events.ts';
 import { serverKeySetting } from './setting.ts';
 
 const purpose = 'federation key';

@@ -1,4 +1,4 @@
-import { parseHandle, userIdOf } from '../../../events/ids.ts';
+import { parseAccountKey, userIdOf } from '../../../events/ids.ts';
 import { isLocalOnly } from '../../identity/privacy/reach.ts';
 import { loadOrWait } from '../../model/read-your-writes.ts';
 import type { UserRow } from '../../model/rows/user-row.ts';
@@ -10,7 +10,7 @@ import { isDeletedAccount } from '../../moderation/administration/queries.ts';
 
 /** Returns a local user whom other servers may know about. */
 export async function findFederatedUser(services: FederatingServices, name: string | undefined): Promise<UserRow | undefined> {
-  const handle = parseHandle(name ?? '');
+  const handle = parseAccountKey(name ?? '');
   const context = contextFor(services, null);
   const user = handle && (await loadOrWait(context, context.loaders.users, userIdOf(handle, services.namespace)));
   return user && !(await isLocalOnly(services, user.id)) ? user : undefined;
@@ -18,13 +18,13 @@ export async function findFederatedUser(services: FederatingServices, name: stri
 
 /** Like `findFederatedUser`, for a user who is suspended. */
 export async function findSuspendedUser(services: NetworkServices, name: string): Promise<SuspendedAccount | undefined> {
-  const handle = parseHandle(name);
+  const handle = parseAccountKey(name);
   const user = handle && (await findSuspended(services.database, userIdOf(handle, services.namespace)));
   return user && !(await isLocalOnly(services, user.id)) ? user : undefined;
 }
 
 export async function wasDeletedUser({ database }: NetworkServices, name: string): Promise<boolean> {
-  const handle = parseHandle(name);
+  const handle = parseAccountKey(name);
   return handle !== undefined && isDeletedAccount(database, handle);
 }
 

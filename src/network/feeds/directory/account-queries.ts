@@ -22,7 +22,8 @@ export interface MemberFilter {
 
 interface AccountSearch extends MemberFilter {
   readonly words: readonly string[] | undefined;
-  readonly inviterHandle: string | undefined;
+  /** Null matches nobody. */
+  readonly inviterId: UserId | null | undefined;
   readonly operators: readonly UserId[];
 }
 
@@ -53,7 +54,7 @@ const rows: Rows<ModeratedAccount, AccountRow> = {
 };
 
 export function searchAccounts(db: Queryable, logId: LogId, search: AccountSearch, range: PageRange): Promise<Page<AccountRow>> {
-  const { words, state, role, joinedAfter, joinedBefore, inviterHandle, operators } = search;
+  const { words, state, role, joinedAfter, joinedBefore, inviterId, operators } = search;
   const values: unknown[] = [];
   // `readPage` uses the first two parameters.
   const bind = (value: unknown) => `$${values.push(value) + 2}`;
@@ -66,8 +67,7 @@ export function searchAccounts(db: Queryable, logId: LogId, search: AccountSearc
     role && roleConditions[role](bind(plainArray(operators))),
     joinedAfter != null && `created_at >= ${bind(joinedAfter)}`,
     joinedBefore != null && `created_at < ${bind(joinedBefore)}`,
-    inviterHandle !== undefined &&
-      `id in (select user_id from ${live}.inviters where inviter_id = (select id from ${live}.users where handle = ${bind(inviterHandle)}))`,
+    inviterId !== undefined && `id in (select user_id from ${live}.inviters where inviter_id = ${bind(inviterId)})`,
   ].filter(Boolean);
   const list: List = {
     // Each combination of filters is a statement of its own, so that it can use the best index.

@@ -52,6 +52,8 @@ function findUsers(event: DomainEvent, user: UserId, namespace: string): readonl
       return [user];
     case 'CommandNoted':
     case 'ProfileChanged':
+    case 'HandleClaimed':
+    case 'HandleChanged':
     case 'SessionEnded':
     case 'PostBookmarked':
     case 'BookmarkRemoved':

@@ -41,7 +41,7 @@ export const newPostSource: Source = {
   isValid: ({
     recipient,
   }) => `event.actor <> ${recipient} and not ${wasNotifiedAt(recipient, 'event.place')} and not ${isAlsoMention(recipient)}
-    and not exists (select from ${live}.mentions join ${live}.users named using (handle)
+    and not exists (select from ${live}.mentions join ${live}.users named using (user_key)
       where mentions.post_id = event.post_id and (${isHidden(recipient, 'named.id')} and not ${isInactive('named.id')}) is true offset 0)`,
   details: ({ recipient }) => `(select json_build_object('filterCheck', ${ofPost(filterCheck)})
     from (select array(${selectHidingPatterns(recipient)}) as patterns offset 0) hiding where patterns <> '{}')`,

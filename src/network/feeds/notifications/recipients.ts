@@ -2,7 +2,7 @@ import type { DomainEvent } from '../../../events/event-types.ts';
 import { type UserId, type LogId, streamOwner, userIdOf } from '../../../events/ids.ts';
 import { type Queryable, plainArray } from '../../../projections/postgres/database.ts';
 import { newlyMentioned } from '../../content/edits/events.ts';
-import { isSilent, mentionedHandles, ownerOf } from '../../content/posts/details.ts';
+import { isSilent, mentionedKeys, ownerOf } from '../../content/posts/details.ts';
 import type { PostCreated } from '../../content/posts/events.ts';
 import { threadOf } from '../../content/threads/rules.ts';
 import { hasRequested } from '../../graph/follow-requests/queries.ts';
@@ -12,7 +12,6 @@ import { postTime } from '../../model/values/post-id.ts';
 import { mayNotifyFollowers } from './new-posts.ts';
 import { type Position, positionParameter } from '../../../events/position.ts';
 import type { RecordedCommit } from '../../../events/event-log.ts';
-import type { Handle } from '../../../platform/handle.ts';
 import { isChannelId } from '../../model/values/channel.ts';
 import { recipientsInChannel } from './of-channels/recipients.ts';
 
@@ -126,7 +125,7 @@ const storedReasons: Partial<Record<DomainEvent['type'], Reason>> = { PostCreate
 export function addresseesOf(post: PostCreated, namespace: string): UserId[] {
   if (isSilent(post)) return [];
   const { inReplyTo, details } = post;
-  const mentioned = mentionedHandles(post).map((handle) => userIdOf(handle as Handle, namespace));
+  const mentioned = mentionedKeys(post).map((key) => userIdOf(key, namespace));
   return [...new Set([inReplyTo?.authorId, details?.quote?.authorId, ...mentioned, ...(details?.to ?? [])])].filter(
     (id) => id !== undefined,
   );

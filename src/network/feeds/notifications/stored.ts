@@ -35,4 +35,4 @@ export const oneActorSource: Source = {
 export const isAlsoMention = (recipient: UserSql): string =>
   `exists (select from ${live}.mentions where (post_id, place) = (event.post_id, event.place) and ${isMentionOf(recipient)} offset 0)`;
 
-const isMentionOf = (recipient: UserSql): string => `handle = (select handle from ${live}.users where id = ${recipient})`;
+const isMentionOf = (recipient: UserSql): string => `user_key = (select user_key from ${live}.users where id = ${recipient})`;

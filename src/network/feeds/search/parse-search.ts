@@ -57,6 +57,9 @@ export function parsePostSearch(text: string, resolveAuthor: (handle: string) =>
   };
 }
 
+/** The values of `from:`, which `parsePostSearch` asks its caller to resolve. */
+export const authorsIn = (text: string): string[] => splitSearch(text).flatMap((parts) => valuesOf(parts, 'from'));
+
 function splitSearch(text: string): [wanted: Parts, unwanted: Parts] {
   const [wanted, unwanted] = [noParts(), noParts()];
   for (const { groups } of text.matchAll(part)) {

@@ -29,7 +29,7 @@ export interface PostIndex {
 /** The post is in the viewer's library, or replies to them. */
 const involvesViewer = `posts.parent_author_id = $3::uuid
   ${['likes', 'reposts', 'bookmarks'].map((table) => `or exists (select from ${live}.${table} where (user_id, post_id) = ($3::uuid, posts.id) offset 0)`).join(' ')}
-  or exists (select from ${live}.mentions join ${live}.users using (handle) where post_id = posts.id and users.id = $3::uuid offset 0)`;
+  or exists (select from ${live}.mentions join ${live}.users using (user_key) where post_id = posts.id and users.id = $3::uuid offset 0)`;
 
 /** A remote author must have agreed to text search (FEP-5feb). Otherwise a post is found only by the members whom it involves. */
 const hasConsent = `(posts.remote is null or (not ${isHiddenFromVisitor('$3::uuid', 'posts')}

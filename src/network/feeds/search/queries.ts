@@ -56,7 +56,7 @@ const spanOfRow = `found.place >> ${spanBits.long}`;
 /** The posts that the viewer wrote, reacted to or is mentioned in. */
 const library = `select id as post_id from ${live}.posts where author_id = $3::uuid
   ${['likes', 'reposts', 'bookmarks'].map((table) => `union select post_id from ${live}.${table} where user_id = $3::uuid`).join(' ')}
-  union select post_id from ${live}.mentions where handle = (select handle from ${live}.users where id = $3::uuid)`;
+  union select post_id from ${live}.mentions where user_key = (select user_key from ${live}.users where id = $3::uuid)`;
 
 /**
  * Joins the index row `found` to its post. The index may be behind or ahead of `posts`, so its terms count only if they come from the version

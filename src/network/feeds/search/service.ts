@@ -15,13 +15,13 @@ import { toPattern } from '../../graph/filters/patterns.ts';
 import { hidesIn, matchRules } from '../../graph/filters/rules.ts';
 import type { Context } from '../../model/context.ts';
 import { postEdge } from '../../model/rows/edges.ts';
-import { parseAccountInput, parseUserInput } from '../../model/lookups.ts';
+import { parseAccountInput, resolveUserId } from '../../model/lookups.ts';
 import type { PostRow } from '../../model/rows/post-row.ts';
 import { waitForAtLeast, type AtLeast } from '../../model/read-your-writes.ts';
 import type { UserRow } from '../../model/rows/user-row.ts';
 import { toPostCheck } from './check-post.ts';
 import { splitNameQuery } from './name-words.ts';
-import { parsePostSearch } from './parse-search.ts';
+import { authorsIn, parsePostSearch } from './parse-search.ts';
 import { searchPosts, type RankedResults, type HashtagRow } from './queries.ts';
 import { searchChannels } from './search-channels.ts';
 import { searchHashtags } from './search-hashtags.ts';
@@ -44,7 +44,8 @@ export const searchCursorKind = (type: SearchType, text: string): CursorKind => 
 export async function searchForPosts(context: Context, input: SearchInput): Promise<Connection<PostRow>> {
   const { text, kind, range } = await prepareSearch(context, 'POSTS', input);
   const { database, searchIndex, logId, clock } = context.services;
-  const { checks, ...search } = parsePostSearch(text, (handleInput) => resolveAuthor(handleInput, context), clock.now());
+  const authors = new Map(await Promise.all(authorsIn(text).map(async (name) => [name, await resolveAuthor(name, context)] as const)));
+  const { checks, ...search } = parsePostSearch(text, (name) => authors.get(name) ?? null, clock.now());
   const viewer = search.inLibrary || search.outsideLibrary ? viewerOf(context) : context.viewerId;
   const channelId = typeof input.channel === 'string' ? await findReadableChannelId(context, input.channel) : undefined;
   if (channelId === null) return emptyConnection(context);
@@ -113,10 +114,10 @@ async function prepareSearch(context: Context, type: SearchType, args: SearchInp
   return { text, kind, range };
 }
 
-/** `from:me` is the viewer, and `from:@me` is the user with the handle "me". Returns null for an invalid handle. */
-function resolveAuthor(handleInput: string, context: Context): UserId | null {
+/** `from:me` is the viewer, and `from:@me` is the user with the handle "me". */
+async function resolveAuthor(handleInput: string, context: Context): Promise<UserId | undefined> {
   if (handleInput.toLowerCase() === 'me') return viewerOf(context);
-  return parseUserInput(handleInput, context.services) ?? null;
+  return resolveUserId(handleInput, context);
 }
 
 /** Ranked results have no log position, so a cursor holds the rank. */

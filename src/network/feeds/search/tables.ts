@@ -191,6 +191,7 @@ export const userWords = readModelTable({
   removedBy: { AccountDeleted: (_, { user }) => ({ user_id: user }) },
   changedBy: {
     AccountDeleted: (_, { user }) => ({ user_id: user, name_words: '', bio_words: '', field_words: '' }),
+    HandleChanged: ({ handle }, { user }) => (handle ? { user_id: user, handle_words: splitName(handle).join(' ') } : []),
     RemoteActorChanged: ({ actor }, { user }) => ({ user_id: user, address_words: splitName(actor?.shown.address ?? '').join(' ') }),
     ProfileChanged: ({ name, bio, fields }, { user }) =>
       (name ?? bio ?? fields) === undefined

@@ -70,7 +70,7 @@ const hasNotified = (actor: string, recipient: string, kinds: string) =>
 /** The candidate replied to or mentioned the viewer, who never responded and may be avoiding them. */
 const isIgnored = `((${hasNotified('candidate.id', '$1', "'REPLY'")} or (candidate.id in (
     select (select author_id from ${live}.posts where posts.id = post_id and not ${hasCustomAudience('posts')}) from ${live}.mentions
-    where handle = (select handle from ${live}.users where id = $1) order by place desc limit ${postsMax})) is true)
+    where user_key = (select user_key from ${live}.users where id = $1) order by place desc limit ${postsMax})) is true)
   and not ${hasNotified('$1', 'candidate.id', "'REPLY', 'LIKE', 'REPOST'")})`;
 
 /** Moderation actions after the time `$2` exclude a candidate. An inviter's unanswered welcome does not. */

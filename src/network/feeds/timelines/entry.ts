@@ -2,7 +2,7 @@ import type { UserId } from '../../../events/ids.ts';
 import type { PostId } from '../../model/values/post-id.ts';
 import type { Position } from '../../../events/position.ts';
 import { rowWithCounts, type PostAndAuthorCounts, type PostRow } from '../../model/rows/post-row.ts';
-import type { UserRow } from '../../model/rows/user-row.ts';
+import { keyOf, type UserRow } from '../../model/rows/user-row.ts';
 import type { DomainEvent } from '../../../events/event-types.ts';
 import { postEdge, MemoizedEdge } from '../../model/rows/edges.ts';
 import type { ResolvedPost } from '../../model/rows/resolved-post.ts';
@@ -13,6 +13,10 @@ import type { RepostTime } from '../../model/values/repost-time.ts';
 export function profileChanges(event: Extract<DomainEvent, { type: 'ProfileChanged' }>): Partial<UserRow> {
   const { type: _, ...changed } = event;
   return changed;
+}
+
+export function handleChanges(user: UserRow, { handle, keepsAddress }: Extract<DomainEvent, { type: 'HandleChanged' }>): Partial<UserRow> {
+  return handle ? { handle, key: keyOf(user) === handle ? undefined : keyOf(user), keepsAddress } : {};
 }
 
 export function withCounts(row: PostRow, { post, author }: PostAndAuthorCounts): PostRow {

@@ -1,7 +1,7 @@
 import { viewerOf } from '../../../gateway/context.ts';
 import { isRemoteHandle } from '../../../text/addresses.ts';
 import type { Context } from '../../model/context.ts';
-import { findOrFetchUserId, parseAccountInput, parseUserInput } from '../../model/lookups.ts';
+import { findOrFetchUserId, parseAccountInput, resolveUserId } from '../../model/lookups.ts';
 import { fail, toResult, type Failure } from '../../model/result.ts';
 import type { UserRow } from '../../model/rows/user-row.ts';
 import { changeRelationship, type OtherUserInput, type RelationshipResult } from '../relationships/service.ts';
@@ -33,8 +33,8 @@ export function unfollowUser(context: Context, input: OtherUserInput): Promise<R
 }
 
 async function findFollowee(input: string, context: Context): Promise<UserRow | null | undefined> {
-  const { services, loaders } = context;
-  const namedId = parseUserInput(input, services);
+  const { loaders } = context;
+  const namedId = await resolveUserId(input, context);
   const cached = namedId && (await loaders.cache?.user(namedId));
   if (cached && !cached.remote && !cached.movedTo) return cached;
   const id = await findOrFetchUserId(input, context);

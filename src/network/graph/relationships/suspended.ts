@@ -1,7 +1,7 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { Handle } from '../../../platform/handle.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
-import { findUserId, parseUserInput } from '../../model/lookups.ts';
+import { findUserId, resolveUserId } from '../../model/lookups.ts';
 import type { Context } from '../../model/context.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import { hasRequested } from '../follow-requests/queries.ts';
@@ -30,9 +30,9 @@ export async function findActiveOrSuspended(handle: string, context: Context): P
   return (await findUserId(handle, context)) ?? (await findSuspendedByHandle(handle, context))?.id;
 }
 
-export async function findSuspendedByHandle(input: string, { services }: Context): Promise<SuspendedAccount | undefined> {
-  const userId = parseUserInput(input, services);
-  return userId && findSuspended(services.database, userId);
+export async function findSuspendedByHandle(input: string, context: Context): Promise<SuspendedAccount | undefined> {
+  const userId = await resolveUserId(input, context);
+  return userId && findSuspended(context.services.database, userId);
 }
 
 export async function findSuspended(db: Queryable, id: UserId): Promise<SuspendedAccount | undefined> {

@@ -1,16 +1,17 @@
 import { limits } from '../../../config/limits.ts';
-import type { Handle } from '../../../platform/handle.ts';
+import { nameIdOf, type UserId } from '../../../events/ids.ts';
+import { readHolder } from '../../model/handle-holders.ts';
 import type { Attempt } from '../../../gateway/attempts/attempt-limits.ts';
 import { apiError } from '../../../gateway/errors.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';
 import { parseHandleInput } from '../../model/lookups.ts';
 import { findByAddress } from '../email/queries.ts';
-import { findCredentials, type Credentials } from './queries.ts';
+import { findCredentials, findCurrentHandle, type Credentials } from './queries.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
 import { normalize } from '../../../text/normalize.ts';
 
-/** Too long to belong to any account, but looked up like a real handle. */
-const unknownHandle = '_'.repeat(limits.handleLengthMax + 1) as Handle;
+/** It belongs to no account, but is looked up like a real id. */
+const nobody = '00000000-0000-4000-8000-000000000000' as UserId;
 
 /** The rate limit key of an attempt. See `AttemptLimits`. */
 type AttemptKey = readonly [name: string, origin: string];
@@ -28,11 +29,21 @@ export async function checkPassword(
   ready: () => Promise<void>,
 ): Promise<Credentials | null> {
   const { services } = context;
-  const handle = parseHandleInput(handleInput);
-  return withLoginLimit(services, attemptKeyOf(context, handle ?? handleInput.toLowerCase()), async () => {
+  const { userId, attemptName } = await resolveLoginName(services, handleInput);
+  return withLoginLimit(services, attemptKeyOf(context, attemptName), async () => {
     await ready();
-    return verifyCredentials(handle ?? unknownHandle, password, services);
+    return verifyCredentials(userId, password, services);
   });
+}
+
+/** A former handle logs in too, because password managers remember it. Its attempts count as the current handle's, so that it adds no guesses. */
+export async function resolveLoginName(
+  { database, namespace }: NetworkServices,
+  input: string,
+): Promise<{ userId: UserId; attemptName: string }> {
+  const handle = parseHandleInput(input);
+  const userId = (handle && (await readHolder(database, nameIdOf(handle, namespace)))) ?? nobody;
+  return { userId, attemptName: (await findCurrentHandle(database, userId)) ?? handle ?? input.toLowerCase() };
 }
 
 /**
@@ -45,7 +56,7 @@ export async function checkPasswordByEmail(context: Context, email: string, pass
   await waitForLogTail(services);
   return withLoginLimit(services, attemptKeyOf(context, attemptNameOf(email)), async () => {
     const owners = await findByAddress(services.database, email);
-    return verifyCredentials(owners.length === 1 ? owners[0]!.handle : unknownHandle, password, services);
+    return verifyCredentials(owners.length === 1 ? owners[0]!.userId : nobody, password, services);
   });
 }
 
@@ -64,10 +75,9 @@ function attemptNameOf(email: string): string {
  * @throws RATE_LIMITED
  * @throws OVERLOADED
  */
-export async function confirmPassword({ services, session, loaders }: Context, password: string): Promise<boolean> {
+export async function confirmPassword({ services, session }: Context, password: string): Promise<boolean> {
   if (session === null) throw apiError('UNAUTHENTICATED');
-  const viewer = await loaders.users.load(session.userId);
-  const check = () => verifyCredentials(viewer?.handle ?? unknownHandle, password, services);
+  const check = () => verifyCredentials(session.userId, password, services);
   return (await withLoginLimit(services, [session.userId, session.sessionId], check)) !== null;
 }
 
@@ -98,8 +108,8 @@ export async function withLoginLimit(
   });
 }
 
-async function verifyCredentials(handle: Handle, password: string, { passwords, database }: NetworkServices): Promise<Credentials | null> {
-  const stored = await findCredentials(database, handle);
+async function verifyCredentials(userId: UserId, password: string, { passwords, database }: NetworkServices): Promise<Credentials | null> {
+  const stored = await findCredentials(database, userId);
   const hasValidLength = [...password].length <= limits.passwordLengthMax;
   const matches = await passwords.verify(hasValidLength ? password : '', (hasValidLength && stored?.passwordHash) || null);
   return matches ? stored : null;

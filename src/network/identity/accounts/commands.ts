@@ -1,4 +1,4 @@
-import { parseHandle, userIdOf, type UserId } from '../../../events/ids.ts';
+import { parseAccountKey, userIdOf, type UserId } from '../../../events/ids.ts';
 import {
   accept,
   defineCommand,
@@ -19,6 +19,7 @@ import { isDataJson } from '../../model/values/data.ts';
 import type { UserEvent } from '../../../events/event-types.ts';
 import { limits } from '../../../config/limits.ts';
 import { everyoneTag } from '../../../text/tags.ts';
+import { handleField, type HandleState } from '../handles/commands.ts';
 
 /** Wire limits in UTF-16 code units. They cover everything that the gateway accepts, and leave room for longer argon2id hashes. */
 const nameLengthMax = 4_096;
@@ -27,7 +28,7 @@ const fieldsLengthMax = 65_536;
 const passwordHashLengthMax = 512;
 
 export interface AccountState {
-  /** Never reset, because handles are not reused. */
+  /** Never reset, because keys are not reused. */
   registered: boolean;
   isRemote: boolean;
   /** The measure that a remote account has only because of its domain's rule or its own server. Staff cannot lift it for a single account. */
@@ -70,7 +71,10 @@ const registerUser = defineCommand('RegisterUser', {
   rateLimit: 'unlimited',
   format: 3,
   fields: {
-    handle: field.id(parseHandle),
+    /** The account's key. */
+    handle: field.id(parseAccountKey),
+    /** The handle, if the key was generated. The gateway has claimed it for this account. */
+    firstHandle: field.record({ handle: handleField, nameId: field.userId, keepsAddress: field.flag }).optional(),
     name: field.text.where((name) => name.length <= nameLengthMax),
     passwordHash: field.id(parsePasswordHash),
     /** The user's identity at the identity provider. It is linked in the same commit, because it may be the only login method. */
@@ -90,19 +94,22 @@ const registerUser = defineCommand('RegisterUser', {
     /** The user has signed up with this link to the private channel. */
     linkCode: field.nonEmptyText.optional(),
   },
-  // Handles are unique only if each is registered in the stream derived from it.
+  requiredFormat: ({ firstHandle }) => firstHandle && 11,
+  // Keys are unique only if each is registered in the stream derived from it.
   ownerOf: ({ handle }, namespace) => userIdOf(handle, namespace),
   fingerprint: ['handle', 'name'],
-  decide(command, state: AccountState) {
-    const { handle, name, passwordHash, identity, externalId, profile, inviterId, isWelcomed } = command;
-    if (state.registered) return reject('handle-taken');
-    const registered = { type: 'UserRegistered', handle, name, passwordHash } as const;
+  decide(command, state: AccountState & HandleState) {
+    const { handle, firstHandle, name, passwordHash, identity, externalId, profile, inviterId, isWelcomed } = command;
+    // A stream that has a claim, or whose own claim was voided, never becomes an account.
+    if (state.registered || state.handleClaim !== null || state.handleVersion > 0) return reject('handle-taken');
+    const registered: UserEvent[] = [{ type: 'UserRegistered', handle, name, passwordHash }];
+    if (firstHandle) registered.push({ type: 'HandleChanged', version: 1, ...firstHandle });
     const joined = channelEvents(command.channelIds, command.privateChannelIds, inviterId, command.linkCode);
     if (externalId !== undefined)
-      return accept(registered, { type: 'ExternalIdLinked', externalId }, ...toProfileEvents(profile), ...joined);
+      return accept(...registered, { type: 'ExternalIdLinked', externalId }, ...toProfileEvents(profile), ...joined);
     const linked = identity === undefined ? [] : [{ type: 'IdentityLinked', identity } as const];
     const invited = inviterId === undefined ? [] : [{ type: 'InviterRecorded', inviterId } as const];
-    return accept(registered, ...linked, ...invited, ...(isWelcomed ? welcomeEvents(inviterId) : []), ...joined);
+    return accept(...registered, ...linked, ...invited, ...(isWelcomed ? welcomeEvents(inviterId) : []), ...joined);
   },
 });
 

@@ -6,7 +6,7 @@ import { isRecord } from '../../../platform/json.ts';
 import { hasValidDetails, profileDetailsOf, type ProfileDetails } from './profile-details.ts';
 import { eraseImage, isImage, isErasedImage, type Image } from '../../model/values/image.ts';
 import { wholeStream, type RedactionRule } from '../../../events/redaction-rules.ts';
-import { parseHandle } from '../../../events/ids.ts';
+import { parseAccountKey } from '../../../events/ids.ts';
 import { inChannel } from '../../model/declarations/undo-rule.ts';
 import { keepChannelStanding, keepDeleted, keepLoggedOut, keepLoginChange, keepStanding } from './recovery.ts';
 import { repeat } from '../../model/declarations/withdrawal.ts';
@@ -23,7 +23,7 @@ export type PasswordChanged = {
   readonly passwordHash: string;
   readonly keptSession?: string;
 } & OperatorFlag;
-/** Permanent. The handle is never reused. */
+/** Permanent. The handle stays reserved. */
 export type AccountDeleted = { readonly type: 'AccountDeleted' } & OperatorFlag;
 
 /** The parts of a profile that contain the user's own words or images. */
@@ -64,7 +64,7 @@ const profileRules = erasableParts.map((part): RedactionRule<ProfileChanged> => 
 export const accountEvents = {
   UserRegistered: defineEvent('UserRegistered', {
     generation: 1,
-    fields: { handle: field.id(parseHandle), name: field.text.personal(), passwordHash: field.text.personal() },
+    fields: { handle: field.id(parseAccountKey), name: field.text.personal(), passwordHash: field.text.personal() },
     affects: ['cache'],
     ifUndone: 'harmless',
     redaction: {

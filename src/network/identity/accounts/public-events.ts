@@ -8,7 +8,7 @@ export const accountPublicEvents = [
     from: 'UserRegistered',
     description: 'The account was created. It is public, and has an empty bio and no images.',
     when: ({ handle }) => !isRemoteHandle(handle),
-    fields: { handle: ['string', 'The handle, which never changes.'], name: ['string', 'The display name.'] },
+    fields: { handle: ['string', 'The handle.'], name: ['string', 'The display name.'] },
     toData: ({ handle, name }) => ({ handle, name }),
   }),
   publicEvent({

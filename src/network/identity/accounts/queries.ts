@@ -35,17 +35,19 @@ export async function findUserByHandle(db: Queryable, handle: Handle): Promise<U
   return found ? userRow(found) : null;
 }
 
+/** Includes suspended and deleted users. */
+export async function findCurrentHandle(db: Queryable, id: UserId): Promise<Handle | undefined> {
+  const text = `select handle from ${live}.users where id = $1`;
+  return (await db.query<{ handle: Handle }>({ name: 'current handle', text, values: [id] }))[0]?.handle;
+}
+
 /** Returns null for unknown, deleted and remote users. Suspended users are included. */
-export async function findCredentials(
-  db: Queryable,
-  handleOrId: Handle | UserId,
-  by: 'handle' | 'id' = 'handle',
-): Promise<Credentials | null> {
+export async function findCredentials(db: Queryable, userId: UserId): Promise<Credentials | null> {
   const [found] = await db.query<{ id: UserId; password_hash: string; sessions_from: string; suspended: boolean }>({
-    name: `credentials-by-${by}`,
+    name: 'credentials',
     text: `select id, password_hash, sessions_from, state is not null as suspended
-      from ${live}.users left join ${live}.absences on user_id = id where ${by} = $1 and host is null and coalesce(state, 'suspended') = 'suspended'`,
-    values: [handleOrId],
+      from ${live}.users left join ${live}.absences on user_id = id where id = $1 and host is null and coalesce(state, 'suspended') = 'suspended'`,
+    values: [userId],
   });
   return found
     ? { userId: found.id, passwordHash: found.password_hash, sessionsValidFrom: found.sessions_from, suspended: found.suspended }

@@ -19,7 +19,8 @@ declare module '../../model/graphql/sources.ts' {
   interface Sources {
     Session: SessionSummary;
     SessionPayload: Payload & Partial<OpenedSession> & { readonly suspendedId?: UserId };
-    UserPayload: Payload;
+    /** `userId` defaults to the viewer. */
+    UserPayload: Payload & { readonly userId?: UserId };
     /** The viewer's login methods. Each field has its own resolver. */
     WaysIn: object;
   }
@@ -62,7 +63,7 @@ export const resolvers = {
   },
 
   UserPayload: {
-    user: ({ position }, _, context) => position && loadUserAt(context, viewerOf(context), position),
+    user: ({ position, userId }, _, context) => position && loadUserAt(context, userId ?? viewerOf(context), position),
   },
 
   Session: {

@@ -8,6 +8,7 @@ import type { MailContent } from '../../instance/mail/compose.ts';
 export type SecurityChange =
   | { readonly kind: 'passkey-added' | 'provider-linked' | 'recovery-code-created' | 'method-removed' }
   | { readonly kind: 'password-changed' | 'password-reset' | 'account-recovered' }
+  | { readonly kind: 'handle-changed'; readonly former: string }
   | { readonly kind: 'app-authorized'; readonly app: string };
 
 /**
@@ -54,6 +55,12 @@ function contentFor(change: SecurityChange, t: Translate, site: string, handle: 
           t('mail.passwordChanged.advice'),
         ],
         path: 'forgot',
+      };
+    case 'handle-changed':
+      return {
+        subject: t('mail.handleChanged.subject'),
+        text: [t('mail.handleChanged.body', { former: change.former, handle }), advice],
+        path: 'settings/account',
       };
     case 'app-authorized':
       return {

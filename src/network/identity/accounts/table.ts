@@ -14,7 +14,10 @@ export const users = readModelTable({
     post_count: 'count',
     follower_count: 'count',
     following_count: 'count',
+    user_key: 'text collate "C" not null',
     handle: 'text collate "C" not null',
+    // Other servers know the account by an earlier handle.
+    keeps_address: 'boolean not null',
     name: 'text not null',
     bio: 'text not null',
     // `avatar`, `header` and `profile_fields` contain JSON.
@@ -34,8 +37,10 @@ export const users = readModelTable({
     user_data: 'text',
   },
   key: ['id'],
-  uniqueIndexes: { users_by_handle: '(handle)', users_by_place: '(place)' },
+  uniqueIndexes: { users_by_key: '(user_key)', users_by_place: '(place)' },
   indexes: {
+    // A deleted account keeps its handle when that is given to another, and one batch can swap two handles.
+    users_by_handle: '(handle)',
     local_users_by_place: '(place) where host is null',
     users_by_host: '(host) where host is not null',
     users_by_move: '(moved_to) where moved_to is not null',
@@ -46,7 +51,9 @@ export const users = readModelTable({
     UserRegistered: ({ handle, name, passwordHash }, { user, time, place }) => ({
       id: user,
       created_at: time,
+      user_key: handle,
       handle,
+      keeps_address: false,
       name,
       bio: '',
       avatar: null,
@@ -71,7 +78,7 @@ export const users = readModelTable({
     }),
     SessionsEnded: (_, eventContext) => withSessionsRevoked(eventContext),
     AccountSuspended: (_, eventContext) => withSessionsRevoked(eventContext),
-    // The row remains, because handles are never reused.
+    // The row remains, because keys are never reused.
     AccountDeleted: (_, eventContext) => ({
       ...withSessionsRevoked(eventContext),
       name: '',
@@ -86,6 +93,7 @@ export const users = readModelTable({
       user_data: null,
     }),
     RemoteActorChanged: ({ actor }, { user }) => ({ id: user, remote_profile: actor ? JSON.stringify(actor.shown) : null }),
+    HandleChanged: ({ handle, keepsAddress = false }, { user }) => (handle ? { id: user, handle, keeps_address: keepsAddress } : []),
     JoinDateSet: ({ joinedAt }, { user }) => ({ id: user, created_at: joinedAt }),
     AccountMoved: ({ targetId }, { user }) => ({ id: user, moved_to: targetId }),
     AccountMoveCanceled: (_, { user }) => ({ id: user, moved_to: null }),

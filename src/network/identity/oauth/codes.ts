@@ -59,7 +59,7 @@ async function grant(context: Context, { code, appId, redirectUri, verifier }: C
   if (authorization.challenge !== (verifier === undefined ? null : hash('sha256', verifier, 'base64url'))) return undefined;
   // The order of these reads matters. A concurrent revocation either has already ended the authorizing session, or comes after
   // `sessionsValidFrom` and so ends the new one.
-  const credentials = await findCredentials(services.database, authorization.userId, 'id');
+  const credentials = await findCredentials(services.database, authorization.userId);
   const sessions = await services.sessions.list(authorization.userId);
   if (credentials === null || !sessions.some(({ sessionId }) => sessionId === authorization.sessionId)) return undefined;
   const { token } = await openSession(context, authorization.userId, credentials.sessionsValidFrom, authorization.app).session;

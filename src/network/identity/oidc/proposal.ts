@@ -1,4 +1,4 @@
-import { userIdOf } from '../../../events/ids.ts';
+import { nameIdOf } from '../../../events/ids.ts';
 import type { Handle } from '../../../platform/handle.ts';
 import { limits } from '../../../config/limits.ts';
 import { parseName } from '../accounts/names.ts';
@@ -12,10 +12,11 @@ type Claims = Readonly<Record<string, unknown>>;
 export async function proposeHandle({ database, operators, namespace }: NetworkServices, claims: Claims): Promise<Handle | undefined> {
   const handles = handlesFor(claims) as Handle[];
   const taken = await database.query<{ handle: Handle }>({
-    text: `select handle from ${live}.users where handle = any($1)`,
-    values: [handles],
+    text: `select handle from unnest($1::text[], $2::uuid[]) as wanted (handle, id)
+      where exists (select from ${live}.handles where name_id = wanted.id) or exists (select from ${live}.users where users.id = wanted.id)`,
+    values: [handles, handles.map((handle) => nameIdOf(handle, namespace))],
   });
-  return handles.find((handle) => !taken.some((user) => user.handle === handle) && !operators.isReserved(userIdOf(handle, namespace)));
+  return handles.find((handle) => !taken.some((user) => user.handle === handle) && !operators.isReserved(nameIdOf(handle, namespace)));
 }
 
 /**

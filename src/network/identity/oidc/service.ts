@@ -47,7 +47,7 @@ export async function loginByProvider(context: Context, input: ProviderResponse)
   const providerUser = await finishFlow('login', input, context);
   if ('error' in providerUser) return providerUser;
   const { owner, identity, logoutUrl } = providerUser;
-  const credentials = owner && (await findCredentials(services.database, owner, 'id'));
+  const credentials = owner && (await findCredentials(services.database, owner));
   // Otherwise logging in through an old session at the provider would get around reauthentication.
   const authenticatedAt = providerUser.authenticatedAt && Math.min(providerUser.authenticatedAt, services.clock.now());
   if (credentials) return { ...(await completeLogin(context, credentials, authenticatedAt)), logoutUrl };

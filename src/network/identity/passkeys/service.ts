@@ -90,7 +90,7 @@ export async function loginByPasskey(context: Context, input: CredentialInput): 
   const { database, metrics } = context.services;
   const parsed = parseCredential(input.credential);
   const { userId } = parsed;
-  const credentials = userId && (await verifyAssertion(context, userId, parsed)) && (await findCredentials(database, userId, 'id'));
+  const credentials = userId && (await verifyAssertion(context, userId, parsed)) && (await findCredentials(database, userId));
   metrics.logInAttempts.inc({ outcome: credentials ? 'succeeded' : 'wrong-credentials' });
   return credentials ? completeLogin(context, credentials) : wrongPasskey;
 }

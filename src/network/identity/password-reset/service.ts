@@ -1,5 +1,6 @@
 import { parseEmailAddress } from '../../../config/addresses/mail-address.ts';
-import { userIdOf } from '../../../events/ids.ts';
+import { nameIdOf } from '../../../events/ids.ts';
+import { readHolder } from '../../model/handle-holders.ts';
 import { unpackPosition } from '../../../events/position.ts';
 import { clientSubnet } from '../../../gateway/attempts/client-network.ts';
 import { sendCommand } from '../../../gateway/send-command.ts';
@@ -31,7 +32,8 @@ export async function requestPasswordReset({ services, clientInfo }: Context, in
   // A read model that is being rebuilt contains former addresses.
   await waitForLogTail(services);
   mail.inBackground(async () => {
-    const owners = await (handle ? findAddresses(database, [userIdOf(handle, namespace)]) : findByAddress(database, address!));
+    const userId = handle && (await readHolder(database, nameIdOf(handle, namespace)));
+    const owners = await (address ? findByAddress(database, address) : findAddresses(database, userId ? [userId] : []));
     await mailResetLinks(services, owners);
   });
   return { ok: true };
@@ -73,7 +75,7 @@ async function redeemResetLink(context: Context, link: Link, password: string): 
     await services.sessions.endAll(link.userId, result.position);
     await waitForPosition(services, ['network'], result.position);
   }
-  const credentials = await findCredentials(services.database, link.handle);
+  const credentials = await findCredentials(services.database, link.userId);
   const wasConsumed = await consumeLink(services.database, link);
   if (credentials === null || credentials.passwordHash === passwordHash) return credentials;
   // A retry of an interrupted request succeeds. Each link allows only one such password check, so it cannot be used for guessing.

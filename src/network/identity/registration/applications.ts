@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto';
-import type { RegisterUser } from '../accounts/commands.ts';
+import type { Registration } from '../handles/new-account.ts';
 import { newEventId } from '../../../events/ids.ts';
 import type { Handle } from '../../../platform/handle.ts';
 import { clientSubnet } from '../../../gateway/attempts/client-network.ts';
@@ -21,7 +21,7 @@ export interface Applicant {
   readonly reason: string;
   /** An unconfirmed email address. */
   readonly mailbox: Recipient | null;
-  readonly command: RegisterUser;
+  readonly command: Registration;
 }
 
 /** Times are milliseconds since the epoch. */

@@ -1,11 +1,10 @@
 import { isDeepStrictEqual } from 'node:util';
 import { limits } from '../../../config/limits.ts';
-import { userIdOf, type UserId } from '../../../events/ids.ts';
+import { nameIdOf, type UserId } from '../../../events/ids.ts';
 import type { Handle } from '../../../platform/handle.ts';
 import { parseClientCommandId, sendCommand } from '../../../gateway/send-command.ts';
 import { parseText } from '../../instance/about/text-input.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';
-import { live } from '../../model/sql/live-schema.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
 import { fail, toFailure, type Result } from '../../model/result.ts';
 import type { Position } from '../../../events/position.ts';
@@ -17,6 +16,8 @@ import { notifyStaffOfApplication } from './mails.ts';
 import { isStranger } from '../../instance/new-site/strangers.ts';
 import { smallCommunity } from '../../instance/small-community/setting.ts';
 import { rethrowAsApiError } from '../../model/settings/append-failure.ts';
+import { planAccount, prepareAccount, type AccountPlan, type Registration } from '../handles/new-account.ts';
+import { sendAs } from '../roles/caller.ts';
 
 export interface SignUpRequest {
   readonly handle: Handle;
@@ -31,7 +32,7 @@ export interface SignUpRequest {
   readonly mailbox?: Applicant['mailbox'];
   readonly commandId?: string | null | undefined;
   /** Called as late as possible, because hashing a password is expensive. */
-  command(): Promise<RegisterUser>;
+  command(): Promise<Registration>;
   /** Whether this person submitted the given application. By default, the commands are compared. */
   ownsApplication?(application: Application): Promise<boolean>;
 }
@@ -52,23 +53,26 @@ export async function signUp(context: Context, request: SignUpRequest): Promise<
   const reason = parseText(request.reason ?? '', 'reason', limits.siteTextLengthMax);
   // Validated first, so that a malformed id does not use up an invitation.
   parseClientCommandId(commandId);
-  const userId = userIdOf(handle, services.namespace);
   const [chosenMode, isAwaitingSetup, application] = await Promise.all([
     request.admitted ? 'OPEN' : services.registrationMode.read(),
     !request.admitted && isStranger(context) && services.registrationMode.isUndecided(),
     findApplication(services, handle),
   ]);
   const mode = isAwaitingSetup && chosenMode === 'OPEN' ? 'INVITED' : chosenMode;
+  const isReserved = services.operators.isReserved(nameIdOf(handle, services.namespace), request.becomesOperator);
+  // An outdated plan is rejected by the actor, but only after an invitation was used up or an application was filed.
+  if (mode !== 'OPEN' || isReserved || invitation || application) await waitForLogTail(services);
+  const plan = await planAccount(services, handle);
+  const { userId } = plan;
   const code = invitation && mode !== 'CLOSED' && (await isInvited(services, invitation, userId)) ? invitation : undefined;
   // Invitations have their own limit, and a whole school may share one IP address.
   const countAttempt = async () =>
     code || request.admitted || context.hasServerKey || enforceAttemptLimit(await services.attempts.register(context.clientInfo.address));
-  const isReserved = services.operators.isReserved(userId, request.becomesOperator);
 
   // If the user already exists, the actor decides, because a client may be retrying a command whose response was lost.
-  if ((mode === 'OPEN' && !isReserved && !code && !application) || (await isRegistered(services, userId))) {
+  if ((mode === 'OPEN' && !isReserved && !code && !application) || plan.exists) {
     await countAttempt();
-    return createAccount(context, userId, await request.command(), commandId);
+    return createAccount(context, plan, await request.command(), commandId);
   }
 
   if (isReserved) return handleTaken();
@@ -87,18 +91,21 @@ export async function signUp(context: Context, request: SignUpRequest): Promise<
 
   const guest = code ? await redeem(services, code, userId) : undefined;
   if (code && !guest && mode !== 'OPEN') return invitationInvalid();
-  const result = await createAccount(context, userId, { ...command, ...guest }, commandId);
+  const result = await createAccount(context, plan, { ...command, ...guest }, commandId);
   if (application) await removeApplication(services, application.id);
   return result;
 }
 
 export async function createAccount(
   context: Context,
-  userId: UserId,
-  command: RegisterUser,
+  plan: AccountPlan,
+  registration: Registration,
   commandId: SignUpRequest['commandId'],
 ): Promise<SignUpResult> {
   const { services } = context;
+  const { userId } = plan;
+  const command = await prepareAccount({ services, send: sendAs.bind(null, context) }, plan, registration);
+  if (command === undefined) return handleTaken();
   const isWelcomed = services.settings.current(smallCommunity);
   const channelIds = [
     ...new Set([...(await services.firstChannels.findDefaults().catch(rethrowAsApiError)), ...(command.channelIds ?? [])]),
@@ -111,7 +118,8 @@ export async function createAccount(
     await services.firstChannels
       .admitGuest(userId)
       .catch((error: unknown) => services.logger.warn({ error: String(error) }, 'could not add a new member to their channels; retrying'));
-  else if (channelIds.length > 0)
+  // So must every gateway know a handle that is not the key.
+  if (command.firstHandle || (channelIds.length > 0 && !command.privateChannelIds))
     await services.caughtUp.waitFor(['network'], result.position, limits.caughtUpTimeoutMs).catch(() => undefined);
   return { ok: true, userId, commandId: result.commandId, position: result.position, repeated: result.repeated };
 }
@@ -143,10 +151,4 @@ async function submitApplication(context: Context, applicant: Applicant): Promis
   if (!(await createApplication(context, applicant))) return handleTaken();
   await notifyStaffOfApplication(context.services, applicant);
   return fail('application-pending');
-}
-
-/** Includes suspended and deleted accounts. */
-async function isRegistered(services: NetworkServices, userId: UserId): Promise<boolean> {
-  await waitForLogTail(services);
-  return (await services.database.query({ text: `select from ${live}.users where id = $1`, values: [userId] })).length > 0;
 }

@@ -118,7 +118,7 @@ function knownPostColumns(prefix: TablePrefix): string {
       edited_at is not null and exists (select from ${live}.post_edits where post_id = posts.id and not is_correction offset 0) as "isEdited",
       edited_at::float8 as "editedAt", coalesce(edit_count, 0) as "editCount",
       case when closed then 'FOLLOWERS' when unlisted then 'UNLISTED' else 'PUBLIC' end as visibility,
-      array(select (select external_id from ${live}.external_users where user_id = (select id from ${live}.users where handle = mentions.handle))
+      array(select (select external_id from ${live}.external_users where user_id = (select id from ${live}.users where user_key = mentions.user_key))
         from ${live}.${prefix}mentions mentions where post_id = posts.id) as "mentionedIds",
       coalesce((select rule from ${live}.${prefix}answer_rules where thread_id = posts.id order by place desc limit 1), 'everybody') as "replyRule",
       (select json_build_object('authority', authority, 'restorableUntil', restorable_until) from ${live}.post_removals where post_id = posts.id) as removal,

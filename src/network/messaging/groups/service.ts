@@ -5,7 +5,7 @@ import { badUserInput } from '../../../gateway/errors.ts';
 import { sendCommand } from '../../../gateway/send-command.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
 import type { Context } from '../../model/context.ts';
-import { findUserId, parseUserInput } from '../../model/lookups.ts';
+import { findUserId, resolveUserId } from '../../model/lookups.ts';
 import { waitForAtLeast, waitForLogTail } from '../../model/read-your-writes.ts';
 import { fail, toFailure, type Failure, type IdempotentInput, type Result } from '../../model/result.ts';
 import { checkStorable } from '../../model/values/storable.ts';
@@ -62,7 +62,7 @@ export async function addGroupMembers(context: Context, input: GroupInput & { re
 export async function removeGroupMember(context: Context, input: GroupInput & { readonly handle: string }): Promise<GroupResult> {
   const found = await findGroup(context, input.id);
   if ('error' in found) return found;
-  const userId = parseUserInput(input.handle, context.services);
+  const userId = await resolveUserId(input.handle, context);
   if (userId === undefined) return fail('not-in-group', 'handle');
   const notMember = found.otherIds.includes(userId) ? undefined : fail('not-in-group', 'handle');
   const refusal = (await isGroupOwner(context, found)) ? notMember : fail('not-group-owner', 'id');

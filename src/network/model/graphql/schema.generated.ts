@@ -52,6 +52,8 @@ export type FindingLevel = 'PROBLEM' | 'DEGRADED' | 'WARNING' | 'NOTE';
 
 export type GroupChangeKind = 'ADD' | 'RENAME' | 'LEAVE';
 
+export type HandleChanger = 'MEMBER' | 'OPERATOR' | 'SERVER_KEY';
+
 export type Interaction = 'REPLY' | 'REPOST' | 'LIKE';
 
 export type Joining = 'OPEN' | 'INVITED' | 'APPROVAL' | 'CLOSED';
@@ -76,7 +78,7 @@ export type QuotePolicy = 'EVERYBODY' | 'FOLLOWERS' | 'NOBODY';
 
 export type QuoteState = 'SHOWN' | 'REVOKED' | 'UNAVAILABLE';
 
-export type RecordKind = 'DECISION' | 'ENDED' | 'NOTE' | 'APPEAL' | 'APPEAL_GRANTED' | 'APPEAL_DECLINED' | 'POST_RESTORED' | 'ROLE_GIVEN' | 'ROLE_TAKEN' | 'RESET_LINK' | 'PASSWORD_SET' | 'ACCOUNT_DELETED' | 'REPORT_CLOSED' | 'TREND_REMOVED' | 'TREND_RESTORED' | 'THREAD_LOCKED' | 'THREAD_UNLOCKED' | 'INVITATION_CREATED' | 'INVITATION_REVOKED' | 'APPLICATION_APPROVED' | 'APPLICATIONS_REFUSED' | 'ANNOUNCEMENT_PUBLISHED' | 'ANNOUNCEMENT_EDITED' | 'ANNOUNCEMENT_REMOVED';
+export type RecordKind = 'DECISION' | 'ENDED' | 'NOTE' | 'APPEAL' | 'APPEAL_GRANTED' | 'APPEAL_DECLINED' | 'POST_RESTORED' | 'ROLE_GIVEN' | 'ROLE_TAKEN' | 'RESET_LINK' | 'PASSWORD_SET' | 'HANDLE_CHANGED' | 'ACCOUNT_DELETED' | 'REPORT_CLOSED' | 'TREND_REMOVED' | 'TREND_RESTORED' | 'THREAD_LOCKED' | 'THREAD_UNLOCKED' | 'INVITATION_CREATED' | 'INVITATION_REVOKED' | 'APPLICATION_APPROVED' | 'APPLICATIONS_REFUSED' | 'ANNOUNCEMENT_PUBLISHED' | 'ANNOUNCEMENT_EDITED' | 'ANNOUNCEMENT_REMOVED';
 
 export type RemovalAuthority = 'MANAGER' | 'SERVER' | 'STAFF';
 
@@ -195,6 +197,13 @@ export interface ChangeEmailInput {
   readonly address: string;
   readonly language?: string | null;
   readonly password?: string | null;
+}
+
+export interface ChangeHandleInput {
+  readonly handle: string;
+  readonly user?: string | null;
+  readonly takeOver?: boolean | null;
+  readonly commandId?: string | null;
 }
 
 export interface ChangePasswordInput {
@@ -426,6 +435,11 @@ export interface FollowInput {
 export interface FollowTagInput {
   readonly tag: string;
   readonly commandId?: string | null;
+}
+
+export interface ForgetHandleInput {
+  readonly handle: string;
+  readonly user?: string | null;
 }
 
 export interface GiveResetLinkInput {
@@ -899,6 +913,7 @@ export interface ObjectTypes {
     readonly description: string;
     readonly erasedWithinDays?: number | null;
     readonly federates: boolean;
+    readonly handleChanges: boolean;
     readonly joining: Joining;
     readonly language: string;
     readonly linkPreviews: boolean;
@@ -1489,6 +1504,21 @@ export interface ObjectTypes {
     readonly node: Source<'Post'>;
     readonly startsGroup: boolean;
   };
+  HandleChange: {
+    readonly at: number;
+    readonly from?: string | null;
+    readonly madeBy: HandleChanger;
+    readonly operator?: string | null;
+    readonly to?: string | null;
+  };
+  HandleStatus: {
+    readonly changesLeft?: number | null;
+    readonly formerHandles: ReadonlyArray<string>;
+    readonly isFederated: boolean;
+    readonly nextChangeAt?: number | null;
+    readonly permanentHandle?: string | null;
+    readonly refusal?: Source<'UserError'> | null;
+  };
   Happening: {
     readonly at: number;
     readonly messageId?: string | null;
@@ -1631,6 +1661,11 @@ export interface ObjectTypes {
   MembersOnlyPayload: {
     readonly userErrors: ReadonlyArray<Source<'UserError'>>;
   };
+  MentionRange: {
+    readonly end: number;
+    readonly start: number;
+    readonly user: Source<'User'>;
+  };
   Message: {
     readonly change?: Source<'GroupChange'> | null;
     readonly contentWarning?: string | null;
@@ -1678,6 +1713,7 @@ export interface ObjectTypes {
     readonly deleted: boolean;
     readonly externalId?: string | null;
     readonly handle: string;
+    readonly handleChanges: ReadonlyArray<Source<'HandleChange'>>;
     readonly header?: Source<'EvidencePicture'> | null;
     readonly history: ReadonlyArray<Source<'RecordEntry'>>;
     readonly invitedBy?: string | null;
@@ -1747,6 +1783,7 @@ export interface ObjectTypes {
     readonly cancelScheduledPost: Source<'ScheduledPostPayload'>;
     readonly changeDomainRules: Source<'ChangeDomainRulesPayload'>;
     readonly changeEmail: Source<'MailPayload'>;
+    readonly changeHandle: Source<'UserPayload'>;
     readonly changePassword: Source<'SessionPayload'>;
     readonly changePrivacy: Source<'ChangePrivacyPayload'>;
     readonly clearAccountListImport: Source<'AccountListImportPayload'>;
@@ -1780,6 +1817,7 @@ export interface ObjectTypes {
     readonly follow: Source<'FollowPayload'>;
     readonly followTag: Source<'FollowTagPayload'>;
     readonly followThread: Source<'PostPayload'>;
+    readonly forgetHandle: Source<'UserPayload'>;
     readonly giveResetLink: Source<'GiveResetLinkPayload'>;
     readonly hideAnswer: Source<'PostPayload'>;
     readonly hideAnswersOf: Source<'HideAnswersPayload'>;
@@ -1869,6 +1907,7 @@ export interface ObjectTypes {
     readonly setEmailDigests: Source<'EmailDigestsPayload'>;
     readonly setEmailLanguage: Source<'MailPayload'>;
     readonly setFollowOptions: Source<'FollowPayload'>;
+    readonly setHandleChanges: Source<'AboutPayload'>;
     readonly setJoining: Source<'JoiningPayload'>;
     readonly setLinkPreviews: Source<'LinkPreviewsPayload'>;
     readonly setListReplyPolicy: Source<'ListPayload'>;
@@ -2040,6 +2079,7 @@ export interface ObjectTypes {
     readonly linesBelow: ReadonlyArray<Source<'ThreadLine'>>;
     readonly linkPreview?: Source<'LinkPreview'> | null;
     readonly media: ReadonlyArray<Source<'Media'>>;
+    readonly mentionRanges: ReadonlyArray<Source<'MentionRange'>>;
     readonly mentions: ReadonlyArray<Source<'User'>>;
     readonly othersInTalk: ReadonlyArray<Source<'User'>>;
     readonly pinned: boolean;
@@ -2196,6 +2236,7 @@ export interface ObjectTypes {
     readonly followedTags: ReadonlyArray<string>;
     readonly followedTopics: ReadonlyArray<string>;
     readonly followsTag: boolean;
+    readonly handleStatus: Source<'HandleStatus'>;
     readonly hashtagTimeline: Source<'PostConnection'>;
     readonly homeBackfill?: Source<'Backfill'> | null;
     readonly homeTimeline: Source<'PostConnection'>;
@@ -2897,6 +2938,9 @@ export interface FieldArguments {
   'Mutation.changeEmail': {
     readonly input: ChangeEmailInput;
   };
+  'Mutation.changeHandle': {
+    readonly input: ChangeHandleInput;
+  };
   'Mutation.changePassword': {
     readonly input: ChangePasswordInput;
   };
@@ -2992,6 +3036,9 @@ export interface FieldArguments {
   };
   'Mutation.followThread': {
     readonly input: ThreadInput;
+  };
+  'Mutation.forgetHandle': {
+    readonly input: ForgetHandleInput;
   };
   'Mutation.giveResetLink': {
     readonly input: GiveResetLinkInput;
@@ -3245,6 +3292,9 @@ export interface FieldArguments {
   };
   'Mutation.setFollowOptions': {
     readonly input: SetFollowOptionsInput;
+  };
+  'Mutation.setHandleChanges': {
+    readonly allowed: boolean;
   };
   'Mutation.setJoining': {
     readonly way: Joining;
@@ -3500,6 +3550,9 @@ export interface FieldArguments {
   };
   'Query.followsTag': {
     readonly tag: string;
+    readonly atLeast?: Position | null;
+  };
+  'Query.handleStatus': {
     readonly atLeast?: Position | null;
   };
   'Query.hashtagTimeline': {

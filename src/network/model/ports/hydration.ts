@@ -11,6 +11,7 @@ import type { ResolvedPost } from '../rows/resolved-post.ts';
 import type { AccountSummary, PostSummary, ThreadIdentity, ThreadSummary } from '../rows/summaries.ts';
 import type { ChannelRow } from '../values/channel.ts';
 import type { RepostTime } from '../values/repost-time.ts';
+import type { Holder } from '../handle-holders.ts';
 
 /**
  * The gateway's cache of what is displayed with a post: its counts, its author, the viewer's reactions, and the posts that it replies to or quotes.
@@ -20,6 +21,8 @@ export interface HydrationCache {
   readonly threads: CachedThreads;
   /** Null if the account does not exist or is inactive. */
   user(id: UserId): MaybePromise<UserRow | null>;
+  /** Null if no rename has touched the name. */
+  holder(nameId: UserId): MaybePromise<Holder | null>;
   /** Does not check visibility. */
   channel(id: UserId): MaybePromise<ChannelRow | null>;
   /** Null if the post does not exist or the viewer may not see it. */

@@ -11,6 +11,7 @@ import { postTime, type PostId } from '../values/post-id.ts';
 import type { RemoteContent } from '../values/remote.ts';
 import type { PostChannel } from '../values/channel.ts';
 import { restrictedToSql, type RestrictedAudience } from '../values/audience.ts';
+import type { ResolvedName } from '../values/resolved-names.ts';
 
 /** A post with its author. If you add a field, the compiler points at each function that has to set it. */
 export interface PostRow extends PostCounts {
@@ -49,6 +50,7 @@ export interface PostRow extends PostCounts {
   readonly linkPreview?: LinkPreview;
   /** As in `PostDetails`. */
   readonly mentions?: readonly string[];
+  readonly resolvedNames?: readonly ResolvedName[];
   readonly remote?: RemoteContent;
   /** As in `PostDetails`. */
   readonly migratedId?: string;
@@ -109,6 +111,7 @@ const selection = {
   data: column<DataJson | null>('post.data'),
   link_preview: column<string | null>('post.link_preview'),
   listed_mentions: column<string | null>('post.listed_mentions'),
+  resolved_names: column<string | null>('post.resolved_names'),
   remote: column<string | null>('post.remote'),
   migrated_id: column<string | null>('post.migrated_id'),
   post_external_id: column<string | null>('post.external_id'),
@@ -155,6 +158,7 @@ export function postRow(logId: LogId, found: PostColumns): PostRow {
     ...(found.data !== null && { data: found.data }),
     ...(found.link_preview !== null && { linkPreview: JSON.parse(found.link_preview) as LinkPreview }),
     ...(found.listed_mentions !== null && { mentions: JSON.parse(found.listed_mentions) as string[] }),
+    ...(found.resolved_names !== null && { resolvedNames: JSON.parse(found.resolved_names) as ResolvedName[] }),
     ...(found.remote !== null && { remote: JSON.parse(found.remote) as RemoteContent }),
     ...(found.migrated_id !== null && { migratedId: found.migrated_id }),
     ...(found.post_external_id !== null && { externalId: found.post_external_id }),
@@ -189,6 +193,7 @@ export function rowWithCounts(row: PostRow, { replyCount, repostCount, likeCount
     data: row.data,
     linkPreview: row.linkPreview,
     mentions: row.mentions,
+    resolvedNames: row.resolvedNames,
     remote: row.remote,
     migratedId: row.migratedId,
     externalId: row.externalId,

@@ -1,4 +1,4 @@
-import type { Handle } from '../../../platform/handle.ts';
+import type { AccountKey, Handle } from '../../../platform/handle.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { Image } from '../values/image.ts';
 import { column, selectList, type Complete, type Selected } from '../sql/selection.ts';
@@ -12,6 +12,10 @@ export type ProfileField = { readonly name: string; readonly value: string };
 export interface UserRow extends UserCounts {
   readonly id: UserId;
   readonly handle: Handle;
+  /** Absent if it is the handle. Use `keyOf`. */
+  readonly key?: AccountKey;
+  /** Other servers know the account by an earlier handle, because they may know another account by this one. */
+  readonly keepsAddress?: boolean;
   readonly name: string;
   readonly bio: string;
   readonly avatar?: Image | null;
@@ -41,6 +45,8 @@ const countSelection = {
 const selection = {
   user_id: column<UserId>('users.id'),
   handle: column<Handle>('users.handle'),
+  user_key: column<AccountKey | null>('nullif(users.user_key, users.handle)'),
+  keeps_address: column<boolean>('users.keeps_address'),
   name: column<string>('users.name'),
   bio: column<string>('users.bio'),
   avatar: column<string | null>('users.avatar'),
@@ -76,6 +82,8 @@ export function userRow(found: UserColumns): UserRow {
     bio: found.bio,
     createdAt: Number(found.user_created_at),
     ...userCounts(found),
+    ...(found.user_key !== null && { key: found.user_key }),
+    ...(found.keeps_address && { keepsAddress: true }),
     ...(found.avatar !== null && { avatar: JSON.parse(found.avatar) as Image }),
     ...(found.header !== null && { header: JSON.parse(found.header) as Image }),
     ...(found.profile_fields !== null && { fields: JSON.parse(found.profile_fields) as ProfileField[] }),
@@ -86,6 +94,8 @@ export function userRow(found: UserColumns): UserRow {
   };
   return row satisfies Complete<typeof row, UserRow>;
 }
+
+export const keyOf = ({ key, handle }: Pick<UserRow, 'key' | 'handle'>): AccountKey => key ?? (handle as AccountKey);
 
 /** The time to show. The `createdAt` of a remote user is when this site first saw them. */
 export const joinedAt = ({ createdAt, remote }: UserRow): number => remote?.publishedAt ?? createdAt;

@@ -3,7 +3,7 @@ import type { Handle } from '../../../platform/handle.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { NetworkServices } from '../../model/context.ts';
 import { live } from '../../model/sql/live-schema.ts';
-import { parseUserInput } from '../../model/lookups.ts';
+import { readUserId } from '../../model/lookups.ts';
 import type { Image } from '../../model/values/image.ts';
 import { isLimited, isDeleted } from '../../visibility/accounts-sql.ts';
 
@@ -40,6 +40,6 @@ export async function findAccountByHandle(
   services: Pick<NetworkServices, 'database' | 'namespace'>,
   text: string,
 ): Promise<ModeratedAccount | undefined> {
-  const userId = parseUserInput(text, services);
+  const userId = await readUserId(text, services);
   return userId && findAccount(services.database, userId);
 }

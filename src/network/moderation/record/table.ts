@@ -6,6 +6,8 @@ import { isChannelId } from '../../model/values/channel.ts';
 import type { ValuesOf } from '../../../events/fields.ts';
 import type { lockFields } from '../../content/thread-locks/events.ts';
 import type { PostDeleted } from '../../content/posts/events.ts';
+import { parseUserId } from '../../../events/ids.ts';
+import { serverKeyModerator } from '../../model/values/server-key-moderator.ts';
 
 /** Every staff action, whether it came from an API or from the command line. */
 export const moderationRecord = readModelTable({
@@ -72,6 +74,10 @@ export const moderationRecord = readModelTable({
     // A granted appeal has its own entry.
     PostRestored: ({ postId, authority, by = null }, context) =>
       authority === 'STAFF' ? fromCommandLine('POST_RESTORED', context, { post_id: postId, by_id: by }) : [],
+    HandleChanged: ({ by }, context) =>
+      by === undefined || by === context.user || by === serverKeyModerator
+        ? []
+        : toRow('HANDLE_CHANGED', context, { by_id: parseUserId(by) ?? null }),
     PasswordChanged: ({ byOperator }, context) => (byOperator ? fromCommandLine('PASSWORD_SET', context) : []),
     AccountDeleted: ({ byOperator }, context) => (byOperator ? fromCommandLine('ACCOUNT_DELETED', context) : []),
     // Here, `user_id` is the reporter.

@@ -5,9 +5,10 @@ import type { PostId } from '../../model/values/post-id.ts';
 import type { VersionRange } from './events.ts';
 import type { Viewer } from '../../visibility/accounts-policy.ts';
 import { canViewPost, isInBaseAudience, type PostAccess } from '../../visibility/policy.ts';
-import { mentionedHandles } from '../../content/posts/details.ts';
+import { mentionedKeys } from '../../content/posts/details.ts';
 import type { PostRow } from '../../model/rows/post-row.ts';
 import { changesManagers, otherUserOf } from '../../model/live/account-events.ts';
+import type { AccountKey } from '../../../platform/handle.ts';
 
 // A restricted post must stay reportable after a block, an edit or a deletion, but a report must not reveal text that the reporter
 // never had access to. The read model stores only current access, and a history of all follows would slow every follow and replay. This
@@ -17,7 +18,7 @@ export interface AccessQuery extends Pick<PostRow, 'restrictedTo' | 'channel'> {
   readonly postId: PostId;
   readonly authorId: UserId;
   readonly readerId: UserId;
-  readonly readerHandle: string;
+  readonly readerKey: AccountKey;
 }
 
 export interface PastAccess {
@@ -142,7 +143,7 @@ function audienceChange(event: DomainEvent, user: UserId, { readerId }: AccessQu
 
 const acceptRequest = ({ follow }: Relation): Partial<Relation> => (follow === 'requested' ? { follow: 'active' } : {});
 
-function postChange(event: DomainEvent, user: UserId, { postId, readerId, readerHandle, authorId }: AccessQuery): Change | undefined {
+function postChange(event: DomainEvent, user: UserId, { postId, readerId, readerKey, authorId }: AccessQuery): Change | undefined {
   if (user !== authorId) return undefined;
   if (event.type === 'AccountDeleted' || (event.type === 'PostDeleted' && event.postId === postId)) return set({ postExists: false });
   if (event.type === 'PostRestored' && event.postId === postId) return set({ postExists: true });
@@ -151,7 +152,7 @@ function postChange(event: DomainEvent, user: UserId, { postId, readerId, reader
     state.postExists = true;
     if (event.type === 'PostEdited') state.version += 1;
     else state.repliedTo = event.inReplyTo?.authorId === readerId;
-    if (!mentionedHandles(event).includes(readerHandle)) state.mention = 'none';
+    if (!mentionedKeys(event).includes(readerKey)) state.mention = 'none';
     else if (state.mention === 'none') state.mention = state.registered ? 'resolved' : 'unresolved';
   };
 }

@@ -3,7 +3,7 @@ import { findActiveOrSuspended } from '../../graph/relationships/suspended.ts';
 import { asReported, parseMessageId } from '../../messaging/direct-messages/events.ts';
 import { findSentMessage } from '../../messaging/direct-messages/queries/messages.ts';
 import type { Context } from '../../model/context.ts';
-import { findPost, parseUserInput } from '../../model/lookups.ts';
+import { findPost, resolveUserId } from '../../model/lookups.ts';
 import { parsePostId } from '../../model/values/post-id.ts';
 import { fail, type Failure } from '../../model/result.ts';
 import { findEvidence } from '../evidence/posts.ts';
@@ -12,6 +12,7 @@ import { explainUnreportable } from './deleted-content.ts';
 import { findPastAccess, type AccessQuery } from './past-access.ts';
 import { isMessageDeleted } from './queries.ts';
 import { findChannelSubject } from '../channel-cases/report-subject.ts';
+import { keyOf } from '../../model/rows/user-row.ts';
 
 /** With the handle of its `author`, a post can be reported even if the reporter can no longer see it. */
 export type ReportTarget =
@@ -52,7 +53,7 @@ async function findPostSubject(id: string, author: string | null, context: Conte
   }
   const postId = parsePostId(id);
   const post = postId && author && (await findEvidence(context.services, postId));
-  if (!post || post.isMessage || post.authorId !== parseUserInput(author, context.services)) return undefined;
+  if (!post || post.isMessage || post.authorId !== (await resolveUserId(author, context))) return undefined;
   const subject = { userId: post.authorId, postId };
   const readable = post.restrictedTo ? await withReadableVersions(subject, post, context) : subject;
   const message = readable && post.deleted && (await explainUnreportable(context.services, postId, post.place));
@@ -72,7 +73,7 @@ async function withReadableVersions(
     postId: subject.postId,
     authorId: subject.userId,
     readerId: reader.id,
-    readerHandle: reader.handle,
+    readerKey: keyOf(reader),
     restrictedTo,
     channel,
   };

@@ -10,7 +10,7 @@ import { eraseLeftovers } from '../../../../src/operations/erase/cleanup/erase-l
 import { planErasure } from '../../../../src/operations/erase/planning/plan-erasure.ts';
 import { readCommits } from '../../../../src/operations/log-copy/read-commits.ts';
 import { systemClock } from '../../../../src/platform/clock.ts';
-import { userIdOf, parseHandle } from '../../../../src/events/ids.ts';
+import { userIdOf, parseAccountKey } from '../../../../src/events/ids.ts';
 import { fullSpeed } from '../../../../src/platform/throttle.ts';
 import { tempDir } from '../../../support/temp-dir.ts';
 import { formOf, sample, upload } from '../../../support/images.ts';
@@ -75,7 +75,7 @@ test('leaves an image to the next run if it is posted and deleted again after th
 
 test('keeps an image that a command in progress has claimed', async () => {
   const id = await postAndDelete();
-  const claim = () => system.services.images.uploads.claim(userIdOf(parseHandle('ada')!, system.node.log.namespace), id);
+  const claim = () => system.services.images.uploads.claim(userIdOf(parseAccountKey('ada')!, system.node.log.namespace), id);
   expect(await erase({ whileWaiting: claim })).toEqual({ images: 0, remains: [expect.stringContaining('reattaching 1 deleted image')] });
   expect(await erase()).toEqual({ images: 1, remains: [] });
 });

@@ -4,7 +4,7 @@ import { limits } from '../../../../src/config/limits.ts';
 import { userIdOf } from '../../../../src/events/ids.ts';
 import { sweep } from '../../../../src/network/instance/media/sweeper.ts';
 import { newPostId } from '../../../../src/network/model/values/post-id.ts';
-import type { Handle } from '../../../../src/platform/handle.ts';
+import type { AccountKey } from '../../../../src/platform/handle.ts';
 import { Publisher } from '../../../../src/network/content/scheduled-posts/publisher.ts';
 import { measureDatabaseCost } from '../../../support/database-cost.ts';
 import { download, upload } from '../../../support/images.ts';
@@ -21,7 +21,7 @@ const { site, join, caseOf, decide } = useModeratedSite({
 
 const fields = 'linkPreview { url title description image { id url } }';
 const sql = (text: string) => site.system.services.database.query({ text });
-const idOf = ({ handle }: Member) => userIdOf(handle as Handle, site.system.services.namespace);
+const idOf = ({ handle }: Member) => userIdOf(handle as AccountKey, site.system.services.namespace);
 const enable = (enabled: boolean, by = site.root) => by.ask(`mutation { setLinkPreviews(enabled: ${enabled}) { userErrors { code } } }`);
 const previewOf = async (viewer: Member, id: string) => (await viewer.ask(`{ post(id: "${id}") { ${fields} } }`)).post.linkPreview;
 const homeOf = async (viewer: Member) =>

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { UserEvent } from '../../../../src/events/event-types.ts';
 import { userIdOf, userStreamOf } from '../../../../src/events/ids.ts';
 import type { PostId } from '../../../../src/network/model/values/post-id.ts';
-import type { Handle } from '../../../../src/platform/handle.ts';
+import type { AccountKey } from '../../../../src/platform/handle.ts';
 import { signUp } from '../../../support/user-client.ts';
 import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
 
@@ -12,7 +12,7 @@ afterAll(() => system?.stop());
 
 async function append(handle: string, ...events: [UserEvent, ...UserEvent[]]) {
   const { log, clock } = system.node;
-  const stream = userStreamOf(userIdOf(handle as Handle, log.namespace));
+  const stream = userStreamOf(userIdOf(handle as AccountKey, log.namespace));
   await log.append(stream, await log.head(stream), { time: clock.now(), events });
 }
 

@@ -6,7 +6,7 @@ import type { Session } from '../../../../src/gateway/sessions/sessions.ts';
 import { createRecord, deleteRecord } from '../../../../src/network/content/records/service.ts';
 import { live } from '../../../../src/network/model/sql/live-schema.ts';
 import type { Result } from '../../../../src/network/model/result.ts';
-import type { Handle } from '../../../../src/platform/handle.ts';
+import type { AccountKey } from '../../../../src/platform/handle.ts';
 import { quiet } from '../../../support/archives.ts';
 import { tempDir } from '../../../support/temp-dir.ts';
 import { signUp, type UserClient } from '../../../support/user-client.ts';
@@ -28,7 +28,7 @@ afterAll(() => system.stop());
 beforeEach(async () => void ([owner] = await signUp(system.urls[0], `owner${(owners += 1)}`)));
 
 function contextOf({ handle }: UserClient) {
-  const session = { userId: userIdOf(handle as Handle, system.services.namespace) } as Session;
+  const session = { userId: userIdOf(handle as AccountKey, system.services.namespace) } as Session;
   return createNetworkContext(system.services, session, { address: '127.0.0.1', publicUrl: system.urls[1] });
 }
 

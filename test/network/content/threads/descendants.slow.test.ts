@@ -4,7 +4,7 @@ import { userIdOf, userStreamOf } from '../../../../src/events/ids.ts';
 import type { UserEvent } from '../../../../src/events/event-types.ts';
 import { readVisibleDescendantIds } from '../../../../src/network/content/threads/descendants.ts';
 import { newPostId, type PostId } from '../../../../src/network/model/values/post-id.ts';
-import type { Handle } from '../../../../src/platform/handle.ts';
+import type { AccountKey } from '../../../../src/platform/handle.ts';
 import { seededRandom } from '../../../../src/platform/random.ts';
 import { measureDatabaseCost } from '../../../support/database-cost.ts';
 import { signUp, type UserClient } from '../../../support/user-client.ts';
@@ -23,7 +23,7 @@ type State = 'public' | 'followers-only' | 'deleted';
 /** Writes one post for each entry of `parents`, which has the index of its parent, or -1. */
 async function writeTree(parents: readonly number[], states: readonly State[] = []): Promise<PostId[]> {
   const { log, clock, random } = system.node;
-  const authorId = userIdOf('author' as Handle, log.namespace);
+  const authorId = userIdOf('author' as AccountKey, log.namespace);
   const ids = parents.map(() => newPostId(clock, random));
   const events = ids.map((postId, at): UserEvent => ({
     type: 'PostCreated',

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { verifySystem } from '../../../../src/operations/verify/verify-system.ts';
 import type { UserEvent } from '../../../../src/events/event-types.ts';
 import { userIdOf, userStreamOf, type UserId } from '../../../../src/events/ids.ts';
-import type { Handle } from '../../../../src/platform/handle.ts';
+import type { AccountKey } from '../../../../src/platform/handle.ts';
 import { live } from '../../../../src/network/model/sql/live-schema.ts';
 import { newPostId, type PostId } from '../../../../src/network/model/values/post-id.ts';
 import { gql, gqlResponse, register } from '../../../support/graphql-client.ts';
@@ -100,7 +100,7 @@ test('participants are notified about replies until they are excluded or leave t
 
 test('a reply notifies at most 20 participants, and prefers those who posted in the thread', async () => {
   const [maria, ama, hiro] = await threeUsers();
-  const handles = Array.from({ length: 50 }, (_, at) => `n_${at}` as Handle);
+  const handles = Array.from({ length: 50 }, (_, at) => `n_${at}` as AccountKey);
   for (const handle of handles)
     await append(userIdOf(handle, system.node.log.namespace), { type: 'UserRegistered', handle, name: handle, passwordHash: '-' });
   const root = await maria.post('a');

@@ -2,7 +2,7 @@ import { beforeEach, expect, test } from 'vitest';
 import type { Command } from '../../../../src/actors/decider.ts';
 import { userIdOf } from '../../../../src/events/ids.ts';
 import { newPostId, type PostId } from '../../../../src/network/model/values/post-id.ts';
-import type { Handle } from '../../../../src/platform/handle.ts';
+import type { AccountKey } from '../../../../src/platform/handle.ts';
 import { quietOperation, type Member } from '../../../support/moderated-site.ts';
 import { useFeedSite } from './feed-site.ts';
 
@@ -19,7 +19,7 @@ const among = (all: readonly string[], ...wanted: string[]) => all.filter((text)
 async function postAgo(author: Member, text: string, ageMs: number): Promise<string> {
   const { clock, random, commands, namespace } = site.system.services;
   const postId = newPostId({ ...clock, now: () => clock.now() - ageMs }, random);
-  await commands.send(userIdOf(author.handle as Handle, namespace), { type: 'ImportPost', postId, text, history: {} });
+  await commands.send(userIdOf(author.handle as AccountKey, namespace), { type: 'ImportPost', postId, text, history: {} });
   return postId;
 }
 
@@ -158,7 +158,7 @@ test('one request can rank only ten feeds', async () => {
 
 test('finds a popular post behind a thousand newer ones, and the posts of other authors behind a flood by one', async () => {
   const { clock, random, commands, namespace } = site.system.services;
-  const idOf = ({ handle }: Member) => userIdOf(handle as Handle, namespace);
+  const idOf = ({ handle }: Member) => userIdOf(handle as AccountKey, namespace);
   const [spammer, accomplice] = [await join(), await join()];
   const authorId = idOf(spammer);
   const postIds = Array.from({ length: 1_100 }, () => newPostId(clock, random));

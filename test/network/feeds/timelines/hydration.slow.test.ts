@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { DomainEvent } from '../../../../src/events/event-types.ts';
 import { userIdOf, userStreamOf, type UserId } from '../../../../src/events/ids.ts';
-import type { Handle } from '../../../../src/platform/handle.ts';
+import type { AccountKey } from '../../../../src/platform/handle.ts';
 import { formatPosition } from '../../../../src/events/position.ts';
 import { silentLogger } from '../../../../src/platform/logger.ts';
 import { live } from '../../../../src/network/model/sql/live-schema.ts';
@@ -45,7 +45,7 @@ let ada: UserId, ben: UserId, cleo: UserId, iris: UserId, jack: UserId;
 beforeAll(async () => {
   system = await startWholeSystem({ livedIn: true });
   [fast, plain] = [await startRemoteGateway(system, stack, 64), await startRemoteGateway(system, stack, 0)];
-  const idOf = (handle: string) => userIdOf(handle as Handle, system.node.log.namespace);
+  const idOf = (handle: string) => userIdOf(handle as AccountKey, system.node.log.namespace);
   [ada, ben, cleo, iris, jack] = [idOf('ada'), idOf('ben'), idOf('cleo'), idOf('iris'), idOf('jack')];
   for (const handle of ['ada', 'ben']) tokens.set(idOf(handle), await tokenOf(system.urls[0], handle));
   for (const viewer of [ada, ben]) await append(viewer, { type: 'UserFollowed', followeeId: cleo });
@@ -265,7 +265,7 @@ test('a thread that was opened before needs no query, unless the page exceeds th
 });
 
 test('a follow of a private account is a request, whenever the gateway learned that the account is private', async () => {
-  const [nora, milo] = ['nora', 'milo'].map((handle) => userIdOf(handle as Handle, system.node.log.namespace)) as [UserId, UserId];
+  const [nora, milo] = ['nora', 'milo'].map((handle) => userIdOf(handle as AccountKey, system.node.log.namespace)) as [UserId, UserId];
   for (const followeeId of [nora, milo]) await append(ben, { type: 'UserUnfollowed', followeeId });
   const query = '{ nora: user(handle: "nora") { viewerFollows } milo: user(handle: "milo") { viewerFollows } }';
   const unfollowed = { nora: { viewerFollows: false }, milo: { viewerFollows: false } };

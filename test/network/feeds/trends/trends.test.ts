@@ -3,7 +3,7 @@ import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { userIdOf } from '../../../../src/events/ids.ts';
 import { rankTrends } from '../../../../src/network/feeds/trends/ranking.ts';
 import { newPostId } from '../../../../src/network/model/values/post-id.ts';
-import type { Handle } from '../../../../src/platform/handle.ts';
+import type { AccountKey } from '../../../../src/platform/handle.ts';
 import { gql } from '../../../support/graphql-client.ts';
 import { quietOperation, useModeratedSite, type Member } from '../../../support/moderated-site.ts';
 
@@ -86,7 +86,7 @@ test('unlisted, followers-only and imported posts do not count', async () => {
   for (const fan of [ben, cyd]) await fan.act('follow', `handle: "${ann.handle}"`);
   for (const visibility of ['UNLISTED', 'FOLLOWERS']) await startTrend('quiet', { visibility });
   const { clock, random, commands, namespace } = site.system.services;
-  const author = userIdOf(ann.handle as Handle, namespace);
+  const author = userIdOf(ann.handle as AccountKey, namespace);
   const earlier = { ...clock, now: () => clock.now() - 3_600_000 };
   await commands.send(author, { type: 'ImportPost', postId: newPostId(clock, random), text: '#quiet', history: {} });
   await commands.send(author, { type: 'CreatePost', postId: newPostId(earlier, random), text: '#quiet' });

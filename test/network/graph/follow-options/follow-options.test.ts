@@ -7,7 +7,7 @@ import { readHomeTimeline } from '../../../../src/network/feeds/timelines/home.t
 import { readListTimeline } from '../../../../src/network/feeds/lists/timeline.ts';
 import { loadTimelineIndex } from '../../../../src/network/feeds/timelines/memory/load.ts';
 import { homePage } from '../../../../src/network/feeds/timelines/memory/pages.ts';
-import type { Handle } from '../../../../src/platform/handle.ts';
+import type { AccountKey } from '../../../../src/platform/handle.ts';
 import { joinWithApp } from '../../../support/app-users.ts';
 import { outbox, quiet, runImport, writeFolder } from '../../../support/archives.ts';
 import type { AnyData } from '../../../support/graphql-client.ts';
@@ -59,7 +59,7 @@ async function repostNew(text: string, ...reposters: User[]): Promise<void> {
 async function home(): Promise<string[]> {
   const texts = (await read('homeTimeline { edges { node { text } } }')).edges.map(({ node }: AnyData) => node.text);
   const { database, logId, namespace } = system.services;
-  const id = userIdOf(reader.handle as Handle, namespace);
+  const id = userIdOf(reader.handle as AccountKey, namespace);
   expect((await readHomeTimeline(database, logId, id, range)).rows.map(({ text }) => text)).toEqual(texts);
   const index = await database.transaction({ isolation: 'repeatable read' }, (db) => loadTimelineIndex(db, { id: logId }, 2 ** 26));
   expect(homePage(index, id, {}, range)!.entries.map(({ row }) => row.text)).toEqual(texts);
@@ -155,7 +155,7 @@ describe('hidden reposts', () => {
       inList,
     );
     const { database, logId, namespace } = system.services;
-    const { rows } = await readListTimeline(database, logId, userIdOf(reader.handle as Handle, namespace), id, range);
+    const { rows } = await readListTimeline(database, logId, userIdOf(reader.handle as AccountKey, namespace), id, range);
     expect(rows.map(({ text }) => text)).toEqual(inList);
     for (const streams of [early, resumed]) {
       await eventually(() => streams.every(({ entries }) => entries.at(-1).node.text === 'last'), 'the last post has arrived');

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { userIdOf, type CommandId } from '../../../../src/events/ids.ts';
-import type { Handle } from '../../../../src/platform/handle.ts';
+import type { AccountKey } from '../../../../src/platform/handle.ts';
 import { useClubSite } from '../../content/channels/club-site.ts';
 
 const followsMax = 8;
@@ -48,7 +48,7 @@ test("a retry completes a removed follower's new follow if the gateway stopped b
   await follow('earlier');
   await end('a removal');
   const { commands, log } = site.system.node;
-  const idOf = ({ handle }: typeof fan) => userIdOf(handle as Handle, log.namespace);
+  const idOf = ({ handle }: typeof fan) => userIdOf(handle as AccountKey, log.namespace);
   await commands.send(idOf(fan), { type: 'FollowUser', followeeId: idOf(star) }, { commandId: 'interrupted' as CommandId });
   expect(await isFollowing()).toBe(false);
   await follow('interrupted');

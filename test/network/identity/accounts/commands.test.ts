@@ -1,5 +1,5 @@
 import { describe, test } from 'vitest';
-import { parseHandle } from '../../../../src/events/ids.ts';
+import { parseAccountKey } from '../../../../src/events/ids.ts';
 import { ann, annRegistered, bob, given, post1 } from '../../../support/given.ts';
 import { identityLinked, identityUnlinked, passkeyAdded, passkeyRemoved, passwordRemoved } from '../login-events.ts';
 
@@ -12,7 +12,7 @@ const codeCreated = { type: 'RecoveryCodeMade', codeHash: 'code' } as const;
 const codeUsed = { type: 'RecoveryCodeUsed' } as const;
 
 describe('RegisterUser', () => {
-  const register = { type: 'RegisterUser', handle: parseHandle('ann')!, name: 'Ann', passwordHash: '$new' } as const;
+  const register = { type: 'RegisterUser', handle: parseAccountKey('ann')!, name: 'Ann', passwordHash: '$new' } as const;
   const registered = { ...register, type: 'UserRegistered' } as const;
 
   test('registers an available handle', () => {

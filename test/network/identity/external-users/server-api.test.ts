@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 
 import { WebSocket } from 'ws';
 import { readConfig } from '../../../../src/config/config.ts';
 import { limits } from '../../../../src/config/limits.ts';
-import type { Handle } from '../../../../src/platform/handle.ts';
+import type { AccountKey } from '../../../../src/platform/handle.ts';
 import { reserve } from '../../../../src/network/identity/external-users/reservations.ts';
 import { formOf, sample } from '../../../support/images.ts';
 import { requestAsApp } from '../../../support/oauth-app.ts';
@@ -122,7 +122,7 @@ describe('ensureUser', () => {
     ['create', 'boss', 'after_taken'],
     ['link', 'missing', 'after_missing'],
   ] as const)('after a gateway crashed while trying to %s "%s", the next call creates "%s"', async (action, reserved, handle) => {
-    await reserve(system.node.readSide!.database, handle, { action, handle: reserved as Handle });
+    await reserve(system.node.readSide!.database, handle, { action, handle: reserved as AccountKey });
     expect(await ensureUser(url, handle, { handle: reserved === handle ? 'too_late' : handle })).toMatchObject({
       created: true,
       user: { handle },
@@ -298,7 +298,7 @@ test('ensureUser makes any name valid', async () => {
 test('--operators gives no role to an account with an external id, but "operator add" does', async () => {
   const { user } = await ensureUser(url, 'customer', { handle: 'admin' });
   const { log, clock } = system.node;
-  const handles = ['admin', 'boss'] as Handle[];
+  const handles = ['admin', 'boss'] as AccountKey[];
   const operators = new Operators(handles, log.namespace);
   await screenOperators(operators, { log, clock }, jobContext.signal);
   expect(operators.named).toEqual([userIdOf(handles[1]!, log.namespace)]);

@@ -1,5 +1,5 @@
 import { describe, test } from 'vitest';
-import { parseHandle } from '../../../../src/events/ids.ts';
+import { parseAccountKey } from '../../../../src/events/ids.ts';
 import { noPassword } from '../../../../src/network/identity/accounts/login-methods.ts';
 import { annRegistered, given } from '../../../support/given.ts';
 import { identityLinked, identityUnlinked, passkeyAdded, passwordRemoved } from '../login-events.ts';
@@ -28,7 +28,7 @@ describe('UnlinkIdentity', () => {
 
   test('is rejected for the last login method', () => {
     given(annRegistered, identityLinked, passwordRemoved).when(unlink).isRejectedWith('last-way-in');
-    given({ type: 'UserRegistered', handle: parseHandle('ann')!, name: 'Ann', passwordHash: noPassword }, identityLinked)
+    given({ type: 'UserRegistered', handle: parseAccountKey('ann')!, name: 'Ann', passwordHash: noPassword }, identityLinked)
       .when(unlink)
       .isRejectedWith('last-way-in');
   });

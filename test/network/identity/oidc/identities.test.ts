@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { userIdOf } from '../../../../src/events/ids.ts';
-import type { Handle } from '../../../../src/platform/handle.ts';
+import type { AccountKey } from '../../../../src/platform/handle.ts';
 import { startIdentityProvider, type TestProvider } from '../../../support/identity-provider.ts';
 import { eventually } from '../../../support/wait-for.ts';
 import { clientOf, input } from '../../../support/system-client.ts';
@@ -51,7 +51,7 @@ describe('one identity', () => {
     const [, token] = [await signUp('first'), await signUp('second')];
     const { commands, log } = system.node;
     for (const handle of ['first', 'second'])
-      await commands.send(userIdOf(handle as Handle, log.namespace), { type: 'LinkIdentity', identity: 'a'.repeat(43) });
+      await commands.send(userIdOf(handle as AccountKey, log.namespace), { type: 'LinkIdentity', identity: 'a'.repeat(43) });
     expect((await query('{ waysIn { provider } }', token)).waysIn.provider).toBe(false);
     expect(await outcome('removePassword', token)).toBe('last-way-in');
   });

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Command } from '../../../../src/actors/decider.ts';
 import { userIdOf } from '../../../../src/events/ids.ts';
-import type { Handle } from '../../../../src/platform/handle.ts';
+import type { AccountKey } from '../../../../src/platform/handle.ts';
 import { decider } from '../../../../src/network/commands.ts';
 import { bystanderCharge, createCharge, directCharge } from '../../../../src/network/instance/rate-limits/charges.ts';
 import { computeCharges, policyOf, withoutDropped, type RateLimitPolicy } from '../../../../src/network/instance/rate-limits/policy.ts';
@@ -39,7 +39,7 @@ describe('a command over its rate limit', () => {
 });
 
 const namespace = '0c0c0c0c-0000-5000-8000-000000000003';
-const cyd = userIdOf('cyd' as Handle, namespace);
+const cyd = userIdOf('cyd' as AccountKey, namespace);
 
 const commandsWith = (policy: RateLimitPolicy<Command>) =>
   [...decider.definitions.values()].filter(({ rateLimit }) => rateLimit === policy).map(({ type }) => type);

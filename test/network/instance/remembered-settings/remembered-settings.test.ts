@@ -2,7 +2,7 @@ import { cp, readFile, rename, rm, symlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { readConfig, type RawSettings } from '../../../../src/config/config.ts';
-import { parseHandle, userIdOf, userStreamOf } from '../../../../src/events/ids.ts';
+import { parseAccountKey, userIdOf, userStreamOf } from '../../../../src/events/ids.ts';
 import { openLmdbLog } from '../../../../src/events/lmdb/log.ts';
 import { eventTypes } from '../../../../src/network/events.ts';
 import { systemRandom } from '../../../../src/platform/random.ts';
@@ -61,7 +61,7 @@ async function dataOfEarlierRelease(users: Record<string, readonly DomainEvent[]
   const data = await freshData('earlier');
   const log = await openLmdbLog({ eventTypes, directory: join(data, 'log'), random: systemRandom, logger: silentLogger });
   for (const [name, later] of Object.entries(users)) {
-    const handle = parseHandle(name)!;
+    const handle = parseAccountKey(name)!;
     const events = [{ type: 'UserRegistered', handle, name, passwordHash: '' }, ...later] as const;
     await log.append(userStreamOf(userIdOf(handle, log.namespace)), 'no-stream', { time: Date.now(), events });
   }

@@ -10,7 +10,7 @@ import { signUp, userClient } from '../../../support/user-client.ts';
 import { readWholeLog } from '../../../support/whole-log.ts';
 import { startWholeSystem } from '../../../support/whole-system.ts';
 import { userIdOf, userStreamOf } from '../../../../src/events/ids.ts';
-import type { Handle } from '../../../../src/platform/handle.ts';
+import type { AccountKey } from '../../../../src/platform/handle.ts';
 import { noPassword } from '../../../../src/network/identity/accounts/login-methods.ts';
 
 test('a forced replay keeps what the lost commits took back, and the usernames that other servers know', async () => {
@@ -28,7 +28,7 @@ test('a forced replay keeps what the lost commits took back, and the usernames t
   await ada.act('deletePost', `id: "${post.id}"`);
   for (const handle of ['ben', 'cat']) await ada.act('block', `handle: "${handle}"`);
   const { log, clock } = system.node;
-  const [handle, idOf] = ['eve@remote.example' as Handle, (name: string) => userIdOf(name as Handle, log.namespace)];
+  const [handle, idOf] = ['eve@remote.example' as AccountKey, (name: string) => userIdOf(name as AccountKey, log.namespace)];
   await log.append(userStreamOf(idOf(handle)), 'no-stream', {
     time: clock.now(),
     events: [

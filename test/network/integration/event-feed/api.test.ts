@@ -6,7 +6,7 @@ import { userIdOf, userStreamOf } from '../../../../src/events/ids.ts';
 import { readActivity } from '../../../../src/meters/activity-reports.ts';
 import { newPostId } from '../../../../src/network/model/values/post-id.ts';
 import { EventFeed } from '../../../../src/network/integration/event-feed/feed.ts';
-import type { Handle } from '../../../../src/platform/handle.ts';
+import type { AccountKey } from '../../../../src/platform/handle.ts';
 import { eventsSubscription, getEvents, getPage, requestEvents, subscribeToEvents } from '../../../support/event-feed.ts';
 import { serverKey } from '../../../support/server-api.ts';
 import { gql } from '../../../support/graphql-client.ts';
@@ -147,7 +147,7 @@ describe('the subscription', () => {
     const { log, clock, random } = system.node;
     await signUp(url, 'bulk');
     const after = await now();
-    const stream = userStreamOf(userIdOf('bulk' as Handle, log.namespace));
+    const stream = userStreamOf(userIdOf('bulk' as AccountKey, log.namespace));
     // 32 MB, which is more than the buffers of a socket can hold.
     const post = () => ({ type: 'PostCreated', postId: newPostId(clock, random), text: '.'.repeat(8_000) }) as const;
     for (let commit = 0; commit < 80; commit += 1)

@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { newTimedId, userIdOf } from '../../../../src/events/ids.ts';
-import type { Handle } from '../../../../src/platform/handle.ts';
+import type { AccountKey } from '../../../../src/platform/handle.ts';
 import { openStorage } from '../../../../src/media/storage.ts';
 import { sweep } from '../../../../src/network/instance/media/sweeper.ts';
 import { createUploads } from '../../../../src/network/instance/media/uploads.ts';
@@ -37,7 +37,7 @@ afterAll(async () => {
 const quiet = { signal: new AbortController().signal, report: () => undefined };
 const sql = (text: string) => system.node.readSide!.database.query({ text });
 const threeUsers = () => signUp(system.urls[0], `ann${++number}`, `ben${number}`, `cem${number}`);
-const idOf = ({ handle }: UserClient) => userIdOf(handle as Handle, system.node.log.namespace);
+const idOf = ({ handle }: UserClient) => userIdOf(handle as AccountKey, system.node.log.namespace);
 const atOtherGateway = ({ handle, token }: UserClient) => userClient(system.urls[1], handle, token);
 const readLatest = async (user: UserClient, field: string) => (
   await system.caughtUp(),

@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { userIdOf } from '../../../../src/events/ids.ts';
-import type { Handle } from '../../../../src/platform/handle.ts';
+import type { AccountKey } from '../../../../src/platform/handle.ts';
 import { redactDeleted } from '../../../../src/operations/log-copy/forget.ts';
 import { verifySystem } from '../../../../src/operations/verify/verify-system.ts';
 import { appAt } from '../../../support/mastodon-app.ts';
@@ -30,7 +30,7 @@ const sendDirect = (user: UserClient, status: string, more: object = {}) =>
   app(user).post('statuses', { status, visibility: 'direct', ...more });
 
 async function changeAccount({ handle }: UserClient, type: 'SuspendAccount' | 'RestoreAccount' | 'DeleteAccount'): Promise<void> {
-  await system.node.commands.send(userIdOf(handle as Handle, system.node.log.namespace), { type, byOperator: true });
+  await system.node.commands.send(userIdOf(handle as AccountKey, system.node.log.namespace), { type, byOperator: true });
   await system.caughtUp();
 }
 

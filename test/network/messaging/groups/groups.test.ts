@@ -4,7 +4,7 @@ import { limits } from '../../../../src/config/limits.ts';
 import { userIdOf } from '../../../../src/events/ids.ts';
 import { redactDeleted } from '../../../../src/operations/log-copy/forget.ts';
 import { verifySystem } from '../../../../src/operations/verify/verify-system.ts';
-import type { Handle } from '../../../../src/platform/handle.ts';
+import type { AccountKey } from '../../../../src/platform/handle.ts';
 import { tokenOf } from '../../../support/lived-in/log-in.ts';
 import { appAt } from '../../../support/mastodon-app.ts';
 import { startPushService, type PushService } from '../../../support/push-service.ts';
@@ -30,7 +30,7 @@ const job = { signal: new AbortController().signal, report: () => undefined };
 const app = ({ token }: UserClient) => appAt(system.urls[0], token);
 const operate = ({ handle }: UserClient, type: 'SuspendAccount' | 'DeleteAccount') =>
   system.node.commands
-    .send(userIdOf(handle as Handle, system.node.log.namespace), { type, byOperator: true })
+    .send(userIdOf(handle as AccountKey, system.node.log.namespace), { type, byOperator: true })
     .then(() => system.caughtUp());
 
 /** Ann has written to Ben and Cem, in the event format of earlier releases. */

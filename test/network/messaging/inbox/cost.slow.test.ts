@@ -4,7 +4,7 @@ import type { DomainEvent } from '../../../../src/events/event-types.ts';
 import { userIdOf, userStreamOf, type UserId } from '../../../../src/events/ids.ts';
 import type { MessageId } from '../../../../src/network/messaging/direct-messages/events.ts';
 import { live } from '../../../../src/network/model/sql/live-schema.ts';
-import type { Handle } from '../../../../src/platform/handle.ts';
+import type { AccountKey } from '../../../../src/platform/handle.ts';
 import { createWriter, postIdOf, type Writer } from '../../../integration/projections/writer.ts';
 import { measureDatabaseCost, type DatabaseCost } from '../../../support/database-cost.ts';
 import { directWrites } from '../../../support/direct-writes.ts';
@@ -46,7 +46,7 @@ beforeAll(async () => {
 });
 afterAll(() => system?.stop());
 
-const idOf = (handle: string) => userIdOf(handle as Handle, system.node.log.namespace);
+const idOf = (handle: string) => userIdOf(handle as AccountKey, system.node.log.namespace);
 const sql = (text: string, ...values: unknown[]) => system.node.readSide!.database.query({ text, values });
 const newMessageId = () => postIdOf(++messages) as string as MessageId;
 const messageTo = (user: UserId): DomainEvent => ({ type: 'MessageSent', messageId: newMessageId(), to: [user], text: 'hello' });

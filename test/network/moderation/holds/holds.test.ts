@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { userIdOf, userStreamOf } from '../../../../src/events/ids.ts';
-import type { Handle } from '../../../../src/platform/handle.ts';
+import type { AccountKey } from '../../../../src/platform/handle.ts';
 import { allCommits } from '../../../support/editions.ts';
 import { password } from '../../../support/lived-in/people.ts';
 import { quietOperation, useModeratedSite, type Member } from '../../../support/moderated-site.ts';
@@ -34,7 +34,7 @@ async function send(from: Member, to: Member, text: string): Promise<string> {
 
 /** The words in angle brackets that an erasure in so many days would leave in the user's stream, and the holds that it would name. */
 async function spared(user: Member, days = 0) {
-  const id = userIdOf(user.handle as Handle, site.system.node.log.namespace);
+  const id = userIdOf(user.handle as AccountKey, site.system.node.log.namespace);
   const { plan, commits } = await checkedErasure(site.system, Date.now() + days * dayMs);
   const words = JSON.stringify(commits.filter(({ stream }) => stream === userStreamOf(id))).match(/(?<=<)\w+(?=>)/g) ?? [];
   return { words, holds: plan.holds().filter(({ userId }) => userId === id) };

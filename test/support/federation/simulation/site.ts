@@ -11,7 +11,7 @@ import { postgresFolder } from '../../../../src/platform/disk/data-directory.ts'
 import type { Context } from '../../../../src/network/model/context.ts';
 import { isFederating } from '../../../../src/network/federation/server/services.ts';
 import { userIdOf } from '../../../../src/events/ids.ts';
-import type { Handle } from '../../../../src/platform/handle.ts';
+import type { AccountKey } from '../../../../src/platform/handle.ts';
 import type { OperationName } from '../../../../src/operations/control/protocol.ts';
 import { quiet } from '../../archives.ts';
 import { live } from '../../../../src/network/model/sql/live-schema.ts';
@@ -102,7 +102,7 @@ export class SimulatedSite {
 
   as(user: string): Context {
     const { services } = this.system;
-    const viewerId = userIdOf(this.handleOf(user) as Handle, services.namespace);
+    const viewerId = userIdOf(this.handleOf(user) as AccountKey, services.namespace);
     const clientInfo = { address: '', publicUrl: this.link.origin };
     return { services, session: null, hasServerKey: false, viewerId, clientInfo, loaders: new services.Loaders(services, viewerId) };
   }

@@ -1,7 +1,7 @@
 import { limits } from '../../../../config/limits.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
 import type { Context } from '../../../model/context.ts';
-import { parseUserInput } from '../../../model/lookups.ts';
+import { resolveUserIds } from '../../../model/lookups.ts';
 import type { UserRow } from '../../../model/rows/user-row.ts';
 import type { ChannelRow } from '../../../model/values/channel.ts';
 import { isMember, type ChannelRole } from '../role-queries.ts';
@@ -23,7 +23,7 @@ export async function getRolesOf(context: Context, channel: ChannelRow, inputs: 
   if (inputs.length > limits.mentionsMax) throw badUserInput(`"users" can have at most ${limits.mentionsMax} values.`);
   if (!(await viewerCanRead(context, channel))) return [];
   const isManager = (await getMembership(context, channel)).role === 'MANAGER';
-  const ids = new Set(inputs.flatMap((input) => parseUserInput(input, services) ?? []));
+  const ids = new Set(await resolveUserIds(inputs, context));
   const list = await chooseMemberList(context, channel, isManager || isProduct(context));
   const found = await findRoles(services.database, channel.id, [...ids], viewerId, list);
   const users = await Promise.all(found.map(({ id }) => loaders.users.load(id)));

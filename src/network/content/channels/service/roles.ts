@@ -67,7 +67,7 @@ export async function setChannelRole(context: Context, { id, user, role: wanted,
 /** A suspended user can be shut out before their suspension ends. */
 async function findLocalUser(context: Context, input: string, role: ChannelRole): Promise<UserId | undefined> {
   const userId = await (role === 'INVITED' || role === 'MANAGER' ? findUserId : findActiveOrSuspended)(input, context);
-  return userId && (await findCredentials(context.services.database, userId, 'id'))?.userId;
+  return userId && (await findCredentials(context.services.database, userId))?.userId;
 }
 
 /** The product needs no consent from its users, so it invites one and accepts for them. */

@@ -19,8 +19,8 @@ import type { PostResult } from '../../posts/result.ts';
 import { draftOfEdit, sendPostCommand } from '../../posts/rule.ts';
 import type { EditPost } from '../commands.ts';
 import { rowAfterEdit } from '../events.ts';
-import { mentionedHandles, audienceDetailsOf } from '../../posts/details.ts';
-import { resolveMentions, resolveListedMentions, hasListedMentions } from '../../posts/mentions.ts';
+import { mentionedKeys, audienceDetailsOf } from '../../posts/details.ts';
+import { resolveMentions, resolveListedMentions, resolveNames, hasListedMentions, type NamedText } from '../../posts/mentions.ts';
 import { parseServerData } from '../../../model/values/data-input.ts';
 import { parseTopics } from '../../posts/topics.ts';
 import { checkMembership } from '../../channels/service/access.ts';
@@ -78,7 +78,7 @@ async function tryEdit(context: Context, postId: PostId, input: ParsedInput): Pr
     text: content.text,
     details: content.details,
     number: post ? (post.edited?.count ?? 0) + 1 : 0,
-    formerHandles: post ? mentionedHandles(post) : [],
+    formerHandles: post ? mentionedKeys(post) : [],
     ...(post?.poll && post.poll.endsAt <= context.services.clock.now() && { isPollOver: true as const }),
     ...(content.text === post?.text && { keepsText: true as const }),
     ...(content.details.data !== post?.data && { changesData: true as const }),
@@ -116,7 +116,8 @@ async function mergeContent(context: Context, post: PostRow, input: ParsedInput)
   if (input.poll && !post.poll) return fail('no-poll', 'poll');
   const poll = input.poll && post.poll && editPoll(post.poll, input.poll, context.services);
   const newText = text === post.text ? text : normalizeText(text ?? '', context);
-  const mentioned = await mergeMentions(context, post, newText, input.mentions);
+  const named = await resolveNames(context, newText, post);
+  const mentioned = await mergeMentions(context, post, { text: newText, ...named }, input.mentions);
   if (!mentioned.ok) return mentioned;
   const { mentions } = mentioned;
   return {
@@ -127,6 +128,7 @@ async function mergeContent(context: Context, post: PostRow, input: ParsedInput)
       ...audienceDetailsOf(post),
       ...(topics && { topics }),
       ...(mentions && { mentions }),
+      ...named,
       ...(poll && { poll }),
       ...(data && { data }),
       ...(media.length > 0 && { media }),
@@ -137,12 +139,12 @@ async function mergeContent(context: Context, post: PostRow, input: ParsedInput)
 async function mergeMentions(
   context: Context,
   post: PostRow,
-  text: string,
+  edited: NamedText,
   listed: EditPostInput['mentions'],
 ): Promise<Result<{ readonly mentions?: readonly string[] | undefined }>> {
   if (listed) return resolveListedMentions(context, listed);
-  const isKept = hasListedMentions(post) ? listed === undefined : text === post.text;
-  return { ok: true, mentions: (isKept ? post : await resolveMentions(context, text, post.channel)).mentions };
+  const isKept = hasListedMentions(post) ? listed === undefined : edited.text === post.text;
+  return { ok: true, mentions: (isKept ? post : await resolveMentions(context, edited, post.channel)).mentions };
 }
 
 export function hasContent(post: PostRow, { text, details }: Content): boolean {

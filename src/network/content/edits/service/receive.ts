@@ -3,7 +3,7 @@ import { apiError } from '../../../../gateway/errors.ts';
 import type { Context } from '../../../model/context.ts';
 import type { Poll } from '../../../model/values/poll.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
-import { mentionedHandles, audienceDetailsOf } from '../../posts/details.ts';
+import { mentionedKeys, audienceDetailsOf } from '../../posts/details.ts';
 import { draftOfEdit, sendPostCommand } from '../../posts/rule.ts';
 import type { ReceivedPost } from '../../posts/service/receive.ts';
 import type { EditPost } from '../commands.ts';
@@ -38,7 +38,7 @@ export async function receiveEdit(context: Context, version: ReceivedVersion): P
     const visible = { ...details, remote: post.remote!, ...(newerByMs === 0 && { mentions: post.mentions }) };
     if (!replacesPoll && hasContent(post, { text, details: visible })) return 'unchanged';
     if (newerByMs === 0 && !version.winsTies) return 'tied';
-    const edit = { postId, text, details, number: (post.edited?.count ?? 0) + 1, formerHandles: mentionedHandles(post) };
+    const edit = { postId, text, details, number: (post.edited?.count ?? 0) + 1, formerHandles: mentionedKeys(post) };
     const command: EditPost = { type: 'EditPost', ...edit, ...(replacesPoll && { replacesPoll }), changesNothing: false, asked: '' };
     const sent = await sendPostCommand(context, command, draftOfEdit(post, edit), null);
     if (sent.ok && sent.outcome.accepted) return 'edited';

@@ -15,7 +15,7 @@ import type { PostResult } from '../result.ts';
 import { draftOfNewPost, findDefaultAudience, sendPostCommand, type PostDraft } from '../rule.ts';
 import { resolveQuoteTarget, resolveReplyTarget, resolveChannelTarget, inheritAudience } from '../targets.ts';
 import type { QuotePolicy } from '../../../model/values/quote-policy.ts';
-import { resolveMentions, resolveListedMentions } from '../mentions.ts';
+import { resolveMentions, resolveListedMentions, resolveNames } from '../mentions.ts';
 import { parseServerData } from '../../../model/values/data-input.ts';
 import { parseTopics } from '../topics.ts';
 import { isCustomAudience } from '../../../model/values/audience.ts';
@@ -129,7 +129,8 @@ export async function preparePost(context: Context, input: CreatePostInput): Pro
   const topics = parseTopics(context, input.topics ?? undefined);
   const listed = input.mentions && (await resolveListedMentions(context, input.mentions));
   if (listed && !listed.ok) return listed;
-  const parent = await resolveReplyTarget(context, input, { text, mentions: listed?.mentions });
+  const named = await resolveNames(context, text);
+  const parent = await resolveReplyTarget(context, input, { text, mentions: listed?.mentions, ...named });
   if (!parent.ok) return parent;
   const channel = await resolveChannelTarget(context, { ...input, visibility: options.visibility }, parent);
   if (!channel.ok) return channel;
@@ -144,7 +145,8 @@ export async function preparePost(context: Context, input: CreatePostInput): Pro
   const details: PostDetails = {
     ...options,
     ...(!isCustomAudience(options.visibility) && inheritAudience(parent, visibility)),
-    ...(listed ? { mentions: listed.mentions } : await resolveMentions(context, text, channel.reference)),
+    ...(listed ? { mentions: listed.mentions } : await resolveMentions(context, { text, ...named }, channel.reference)),
+    ...named,
     ...(topics && { topics }),
     ...(replyRestriction && { answers: replyRestriction }),
     ...(parent.addressees && { to: parent.addressees }),

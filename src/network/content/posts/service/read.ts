@@ -2,7 +2,7 @@ import DataLoader from 'dataloader';
 import { limits } from '../../../../config/limits.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
 import type { Context } from '../../../model/context.ts';
-import { parseUserInput } from '../../../model/lookups.ts';
+import { resolveShownUserId } from '../../../model/lookups.ts';
 import { parsePostId, type PostId } from '../../../model/values/post-id.ts';
 import { waitForAtLeast, type AtLeast } from '../../../model/read-your-writes.ts';
 import type { PostRow } from '../../../model/rows/post-row.ts';
@@ -14,6 +14,7 @@ import type { PostSummary } from '../../../model/rows/summaries.ts';
 import { when, type MaybePromise } from '../../../../platform/maybe-promise.ts';
 import { parsePostPath } from '../path.ts';
 import { hidesIn } from '../../../graph/filters/rules.ts';
+import { hasHadHandle } from '../../../identity/handles/queries.ts';
 
 /** Returns null if the post does not exist or the viewer may not see it. */
 export async function getPost(context: Context, { id, atLeast }: { readonly id: string } & AtLeast): Promise<PostRow | null> {
@@ -57,7 +58,7 @@ async function withoutMuted({ viewerId, services, loaders }: Context, posts: (Po
   return posts.map((post) => (post && unmuted.has(post.id) && !hidesIn('home', mutedWords.match(post, viewerId, rules)) ? post : null));
 }
 
-/** Accepts the URL of a post's page, or just its path. */
+/** Accepts the URL of a post's page, or just its path. It can have a former handle of the author, even one that another account has now. */
 export async function getPostByUrl(context: Context, { url, atLeast }: { readonly url: string } & AtLeast): Promise<PostRow | null> {
   await waitForAtLeast(context, ['network'], atLeast);
   const { services, loaders } = context;
@@ -67,11 +68,11 @@ export async function getPostByUrl(context: Context, { url, atLeast }: { readonl
   if (parsed === undefined) return null;
   const { handle, position } = parsed;
   await services.hydration.attachCache(loaders);
-  const author = parseUserInput(handle, services);
+  const author = await resolveShownUserId(handle, context);
   const cachedId = author && (await loaders.cache?.postIdAt(author, position));
   const postId = cachedId ?? (await findPostIdAt(services.database, position));
   const post = postId ? await loaders.shownPost(postId) : null;
-  return post?.author.handle === handle ? post : null;
+  return post && (post.author.id === author || (await hasHadHandle(services, post.author.id, handle))) ? post : null;
 }
 
 export function listMentionedUsers({ loaders, services, viewerId }: Context, post: PostRow): MaybePromise<UserRow[]> {

@@ -15,7 +15,7 @@ export async function prepareScheduledPost(context: Context, scheduled: Schedule
   const { text, parentId } = scheduled;
   const { to: chosenAddressees = [], poll, channel: chosenChannel, visibility, ...unchanged } = scheduled.details;
 
-  const parent = await resolveReplyTarget(context, { inReplyTo: parentId }, { text, mentions: unchanged.mentions });
+  const parent = await resolveReplyTarget(context, { inReplyTo: parentId }, { ...unchanged, text });
   if (!parent.ok) return parent;
   const channel = await resolveChannelTarget(context, { channel: chosenChannel?.id ?? null }, parent);
   if (!channel.ok) return channel;

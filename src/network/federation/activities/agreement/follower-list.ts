@@ -1,6 +1,6 @@
 import type { FederatingServices } from '../../server/services.ts';
 import type { Document } from '../../protocol/document.ts';
-import { parseHandle, userIdOf } from '../../../../events/ids.ts';
+import { parseAccountKey, userIdOf } from '../../../../events/ids.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { listFollowersOn } from '../../delivery/outbox/audience.ts';
 import { followerSyncUri } from '../../protocol/follower-sync.ts';
@@ -16,7 +16,7 @@ export async function getFollowersOn(
   host: string,
   page: number,
 ): Promise<Document | undefined> {
-  const handle = parseHandle(name);
+  const handle = parseAccountKey(name);
   if (handle === undefined || !Number.isSafeInteger(page) || page < 1) return undefined;
   await waitForLogTail(services);
   // An account that is unknown or local-only has no followers there, and saying so ends the follows that the server still counts.

@@ -7,6 +7,7 @@ import { actorUri, keyUri, serverActorUri } from '../../protocol/local-uris.ts';
 import { contextFor, type FederatingServices, type Federation } from '../../server/services.ts';
 import { writeAttachment } from './attachments.ts';
 import { findAliases } from '../moves/queries.ts';
+import { serverActorName } from '../../../../text/handles.ts';
 
 export function writeEndpoints({ origin, publicKeyPem }: Federation, id: string): Document {
   return {
@@ -17,9 +18,6 @@ export function writeEndpoints({ origin, publicKeyPem }: Federation, id: string)
     publicKey: { id: keyUri(id), owner: id, publicKeyPem },
   };
 }
-
-/** No handle contains a dot, so this name is always free. */
-export const serverActorName = 'instance.actor';
 
 export function writeServerActor({ federation }: FederatingServices): Document {
   const { origin } = federation;

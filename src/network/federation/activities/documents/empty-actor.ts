@@ -1,4 +1,4 @@
-import { parseHandle, userIdOf } from '../../../../events/ids.ts';
+import { parseAccountKey, userIdOf } from '../../../../events/ids.ts';
 import type { Document } from '../../protocol/document.ts';
 import { actorUri } from '../../protocol/local-uris.ts';
 import { findSuspendedUser } from '../../server/local-users.ts';
@@ -20,7 +20,7 @@ export async function writeSuspendedActor(services: FederatingServices, name: st
  * whose applications may acknowledge and drop what they cannot verify. Fedify need not sign the fetch, so its server cannot be identified.
  */
 export async function writeDepartingActor(services: FederatingServices, name: string, userAgent = ''): Promise<Document | undefined> {
-  const handle = parseHandle(name);
+  const handle = parseAccountKey(name);
   if (handle === undefined) return undefined;
   const beingDelivered = await services.database.query({
     name: 'retraction-being-delivered',

@@ -81,7 +81,7 @@ export async function findAddressees({ services, loaders }: Context, { id }: Pos
     name: 'federated-addressees',
     text: `select addressee.id from ${live}.posts, lateral (
         select parent_author_id as id
-        union select users.id from ${live}.mentions join ${live}.users using (handle) where post_id = posts.id
+        union select users.id from ${live}.mentions join ${live}.users using (user_key) where post_id = posts.id
         union select unnest(participants::uuid[]) from ${live}.reply_addressees where post_id = posts.id) addressee
       where posts.id = $1 and addressee.id <> author_id and ${canViewPost('addressee.id')} and not ${hasChosen('addressee.id', 'localOnly')} order by 1`,
     values: [id],

@@ -25,7 +25,7 @@ interface ThreadRule {
 /** Returns undefined if the post's thread has never had reply controls. */
 export async function findThreadRule(db: Queryable, postId: PostId): Promise<ThreadRule | undefined> {
   const text = `select rule, starter, array(
-      select users.id::text from ${live}.posts join ${live}.mentions on post_id = posts.id join ${live}.users using (handle)
+      select users.id::text from ${live}.posts join ${live}.mentions on post_id = posts.id join ${live}.users using (user_key)
       where posts.id = thread_id and (posts.id = $1::uuid or not closed) order by number) as mentioned
     from ${live}.answer_rules where thread_id = ${threadOf('$1::uuid')} order by place desc limit 1`;
   return (await db.query<ThreadRule>({ name: 'federated-thread-rule', text, values: [postId] }))[0];

@@ -20,7 +20,7 @@ export async function hasReader(db: Queryable, host: string, postId: PostId): Pr
   const text = `select from ${live}.posts, lateral (
       select follower as id from ${live}.follows join ${live}.remote_actors on user_id = follower where followee = author_id and server = $1
       union all select parent_author_id
-      union all select users.id from ${live}.mentions join ${live}.users using (handle) where post_id = posts.id) candidate
+      union all select users.id from ${live}.mentions join ${live}.users using (user_key) where post_id = posts.id) candidate
     join ${live}.remote_actors on user_id = candidate.id
     where posts.id = $2 and server = $1 and not ${isInactive('candidate.id')} and ${canViewPost('candidate.id')}
       and not ${blocksHost('posts.author_id', '$1')} limit 1`;

@@ -27,7 +27,7 @@ const reasonsToKeepPost = [
   // A parent that arrived after its reply can belong to another thread.
   has('replies', `parent_id = post.id and ${isLocalOrRecent('replies.post_id')}`),
   isLocalUser('post.parent_author_id'),
-  has('mentions', `post_id = post.id and strpos(handle, '@') = 0`),
+  has('mentions', `post_id = post.id and strpos(user_key, '@') = 0`),
   has('quotes', `quotes.quoted_id = post.id`),
   has('quotes', `post_id = post.id and ${isLocalUser('quoted_author_id')}`),
   ...['likes', 'bookmarks', 'votes'].map((table) => has(table, `post_id = post.id and ${isLocalUser('user_id')}`)),

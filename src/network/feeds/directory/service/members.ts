@@ -3,7 +3,7 @@ import { Edge, pageRange, toConnection, type Connection, type PageArguments } fr
 import { badUserInput } from '../../../../gateway/errors.ts';
 import { serverMessage } from '../../../../i18n/server-message.ts';
 import type { Context } from '../../../model/context.ts';
-import { parseHandleInput, findHandle } from '../../../model/lookups.ts';
+import { parseHandleInput, resolveUserId } from '../../../model/lookups.ts';
 import { requireReviewer } from '../../../moderation/cases/service/access.ts';
 import type { ModeratedAccount } from '../../../moderation/decisions/accounts.ts';
 import { splitNameQuery } from '../../search/name-words.ts';
@@ -27,7 +27,7 @@ export async function searchMembers(context: Context, input: MemberSearch): Prom
     ...input,
     words: text === '' ? undefined : splitNameQuery(parseHandleInput(text) ?? text),
     // An invalid handle matches nobody.
-    inviterHandle: input.invitedBy ? ((await findHandle(input.invitedBy, context)) ?? '') : undefined,
+    inviterId: input.invitedBy ? ((await resolveUserId(input.invitedBy, context)) ?? null) : undefined,
     operators: operators.named,
   };
   const page = await searchAccounts(database, logId, search, pageRange(input, cursorKind, logId));

@@ -4,7 +4,7 @@ import { newTimedId, type UserId } from '../../../../events/ids.ts';
 import { sendCommand } from '../../../../gateway/send-command.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import type { Context } from '../../../model/context.ts';
-import { findUserId, parseUserInput } from '../../../model/lookups.ts';
+import { findUserId, resolveUserId } from '../../../model/lookups.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { fail, toResult, type IdempotentInput, type Result } from '../../../model/result.ts';
 import { checkStorable } from '../../../model/values/storable.ts';
@@ -79,7 +79,7 @@ async function findNewMember(context: Context, handle: string): Promise<Result<{
 /** Also removes suspended members. */
 export async function removeFromList(context: Context, input: MemberInput): Promise<ListResult> {
   viewerOf(context);
-  const memberId = parseUserInput(input.handle, context.services);
+  const memberId = await resolveUserId(input.handle, context);
   if (memberId === undefined) return fail('user-not-found', 'handle');
   return send(context, input, 'handle', (listId) => ({ type: 'RemoveFromList', listId, memberId }));
 }

@@ -8,7 +8,7 @@ import type { Page, PageRange } from '../../../../projections/pages.ts';
 import { withoutMutedWords } from '../../../graph/filters/muted-words.ts';
 import type { RelatedUserRow } from '../../../graph/relationships/user-lists.ts';
 import type { Context } from '../../../model/context.ts';
-import { parseUserInput } from '../../../model/lookups.ts';
+import { resolveUserId } from '../../../model/lookups.ts';
 import { createPageLoader } from '../../../model/loaders/page-loader.ts';
 import type { PostRow } from '../../../model/rows/post-row.ts';
 import { waitForAtLeast, type AtLeast } from '../../../model/read-your-writes.ts';
@@ -24,7 +24,7 @@ export async function getLists(context: Context, args: { readonly with?: string 
   const viewerId = viewerOf(context);
   await waitForAtLeast(context, ['network'], args.atLeast);
   if (typeof args.with !== 'string') return findLists(database, viewerId);
-  const member = parseUserInput(args.with, context.services);
+  const member = await resolveUserId(args.with, context);
   return member ? findLists(database, viewerId, { member }) : [];
 }
 

@@ -32,6 +32,7 @@ import type { Relation } from '../../../model/rows/viewer-state.ts';
 import { readAccountSummaries } from '../../../content/posts/account-summary-queries.ts';
 import type { ChannelRow } from '../../../model/values/channel.ts';
 import type { RepostTime } from '../../../model/values/repost-time.ts';
+import type { Holder } from '../../../model/handle-holders.ts';
 
 /** These rows are small, so this size holds more users than the cache of profiles does. */
 const accountsBytesMax = 6 * 1024 ** 2;
@@ -154,6 +155,10 @@ export class IndexedHydrationCache implements HydrationCache {
 
   user(id: UserId): MaybePromise<UserRow | null> {
     return this.#index.relations.isInactive(id) ? null : when(this.#rows.users.get(id), (cached) => cached?.row ?? null);
+  }
+
+  holder(nameId: UserId): MaybePromise<Holder | null> {
+    return this.#rows.holders.get(nameId);
   }
 
   channel(id: UserId): MaybePromise<ChannelRow | null> {

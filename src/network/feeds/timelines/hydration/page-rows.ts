@@ -15,6 +15,7 @@ import type { ResolvedPost } from '../../../model/rows/resolved-post.ts';
 import { when, type MaybePromise } from '../../../../platform/maybe-promise.ts';
 import { type ChannelRow, isChannelId } from '../../../model/values/channel.ts';
 import { findChannels } from '../../../content/channels/queries.ts';
+import { readHolders, type Holder } from '../../../model/handle-holders.ts';
 
 const newPost = {
   quoteCount: 0,
@@ -26,6 +27,7 @@ const newPost = {
   likeCount: 0,
 };
 
+const holdersBytesMax = 2 * 1024 ** 2;
 const postsBytesMax = 24 * 1024 ** 2;
 const bytesOfPost = (post: LivePost | null) => 120 + (post?.content ? 2 * JSON.stringify(post.content).length : 0);
 
@@ -34,6 +36,7 @@ export class PageRows {
   readonly posts: RowCache<PostId, LivePost>;
   readonly users: RowCache<UserId, CachedUser>;
   readonly channels: RowCache<UserId, ChannelRow>;
+  readonly holders: RowCache<UserId, Holder>;
   readonly #viewers: ViewerCache;
   readonly #index: TimelineIndex;
 
@@ -41,6 +44,7 @@ export class PageRows {
     this.posts = new RowCache((ids) => this.#readPosts(database, logId, ids), deletions, postsBytesMax, bytesOfPost);
     this.users = new RowCache((ids) => readUsers(database, ids), deletions);
     this.channels = new RowCache((ids) => findChannels(database, ids), deletions);
+    this.holders = new RowCache((ids) => readHolders(database, ids), deletions, holdersBytesMax);
     this.#viewers = viewers;
     this.#index = index;
   }
@@ -133,6 +137,13 @@ export class PageRows {
       case 'AccountLocked':
       case 'AccountDeleted':
         this.users.invalidate(user);
+        return true;
+      case 'HandleChanged':
+        this.users.invalidate(user);
+        this.holders.invalidate(event.nameId);
+        return true;
+      case 'HandleForgotten':
+        this.holders.invalidate(event.nameId);
         return true;
       case 'UserFollowed':
         this.#applyFollow(user, event.followeeId, positionToNumber(position));

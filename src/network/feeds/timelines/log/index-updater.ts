@@ -12,7 +12,7 @@ import { checkNotBehind } from '../reads.ts';
 import type { TimelinePorts } from './ports.ts';
 import type { RetryingReader } from './retrying-reader.ts';
 import { noMentions, type ResolvedPost } from '../../../model/rows/resolved-post.ts';
-import { mentionedHandles } from '../../../content/posts/details.ts';
+import { mentionedKeys } from '../../../content/posts/details.ts';
 import type { PostContent } from '../../../content/posts/events.ts';
 
 /** The most events that are buffered while the index loads. If more arrive, loading restarts. */
@@ -211,5 +211,5 @@ function postToRead({ event, user, position, posted }: EnrichedEvent): EntryRef 
 }
 
 function hasHandles(post: PostContent): boolean {
-  return mentionedHandles(post).length > 0;
+  return mentionedKeys(post).length > 0;
 }

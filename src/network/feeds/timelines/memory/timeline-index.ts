@@ -8,7 +8,7 @@ import type { UserRow } from '../../../model/rows/user-row.ts';
 import { rowAfterEdit, type PostEdited } from '../../../content/edits/events.ts';
 import type { LinkPreviewAttached } from '../../../content/link-previews/events.ts';
 import { ownerOf } from '../../../content/posts/details.ts';
-import { Entry, profileChanges } from '../entry.ts';
+import { Entry, handleChanges, profileChanges } from '../entry.ts';
 import { EntryStore } from './entry-store.ts';
 import { FetchedDates } from './fetched-dates.ts';
 import { Relations } from './relations.ts';
@@ -108,6 +108,9 @@ export class TimelineIndex {
       this.entries.removeReposts(event.postId, this.relations.numberOf(user));
     } else if (event.type === 'ProfileChanged') {
       this.#authors.change(this.relations.numberOf(user), profileChanges(event));
+    } else if (event.type === 'HandleChanged') {
+      const author = this.author(user);
+      if (author) this.#authors.change(this.relations.numberOf(user), handleChanges(author, event));
     } else if (event.type === 'JoinDateSet') {
       this.#authors.change(this.relations.numberOf(user), { createdAt: event.joinedAt });
     } else if (event.type === 'RemoteActorChanged') {

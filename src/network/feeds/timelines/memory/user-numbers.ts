@@ -6,9 +6,7 @@ const none = -1;
 const hyphen = 45;
 const letterA = 97;
 
-/** Enough for the viewers, authors and channels of the current requests, and small enough to stay in the CPU's cache. */
-
-/** Mutable so that tests can lower it. */
+/** Enough for the viewers, authors and channels of the current requests, and small enough to stay in the CPU's cache. Tests lower it. */
 export const recentNumbers = { sizeMax: 1_024 };
 
 /**

@@ -1,12 +1,11 @@
 import { userIdOf, type UserId } from '../../../../events/ids.ts';
-import type { Handle } from '../../../../platform/handle.ts';
 import { comparePositions, type Position } from '../../../../events/position.ts';
 import type { DomainEvent } from '../../../../events/event-types.ts';
 import { PostItem } from './post-item.ts';
 import { showsByFollowedTag } from '../rules.ts';
 import type { Entry } from '../entry.ts';
 import type { FeedItem } from '../../../model/live/feed-item.ts';
-import { changedHandles } from '../../../content/edits/events.ts';
+import { changedKeys } from '../../../content/edits/events.ts';
 import { toTagKey } from '../../../graph/followed-tags/events.ts';
 import type { ReplyPolicy } from '../../lists/events.ts';
 import { SetsByKey, type SetView } from '../../../../platform/collections/large-collections.ts';
@@ -79,7 +78,7 @@ export class Audiences {
           if (audience.timeline.kind === 'changes' && !audience.view.muted.has(ownerId)) yield [item, audience];
       } else if (event.type === 'PostEdited') {
         // Adding or removing a mention of a muted or blocked user can hide or reveal the post. An unnecessary reset is harmless.
-        const mentionedIds = changedHandles(event).map((handle) => userIdOf(handle as Handle, namespace));
+        const mentionedIds = changedKeys(event).map((key) => userIdOf(key, namespace));
         for (const audience of this.#byOwner.get(ownerOf(event.details, user)))
           if (audience.timeline.kind === 'changes' && mentionedIds.some((id) => isMutedOrBlocked(audience.view, id)))
             yield [item, audience];

@@ -8,6 +8,7 @@ import { createChallengeStore } from '../challenges.ts';
 import { completeLogin, type SessionResult } from '../open-session.ts';
 import { requireReauthentication } from '../reauthentication.ts';
 import { findCredentials } from '../queries.ts';
+import { resolveHandle } from '../../../model/handle-holders.ts';
 
 const links = createChallengeStore<{ sessionId: string }>('link', limits.logInLinkMs);
 
@@ -27,7 +28,8 @@ export async function loginByLink(context: Context, input: { readonly handle: st
   await waitForLogTail(services);
   const link = await links.consume(context, input.secret);
   const handle = parseHandleInput(input.handle);
-  const credentials = link && handle && (await findCredentials(services.database, handle));
+  const userId = link && handle && (await resolveHandle(handle, context));
+  const credentials = link && userId && (await findCredentials(services.database, userId));
   if (!credentials) return fail('login-expired');
   // The session that created the link must still be active, and must belong to the account that the page displayed.
   const sessions = await services.sessions.list(credentials.userId);

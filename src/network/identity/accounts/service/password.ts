@@ -61,5 +61,5 @@ export async function reauthenticateByPassword(context: Context, input: { readon
 }
 
 export async function hasPassword(context: Context): Promise<boolean> {
-  return (await findCredentials(context.services.database, viewerOf(context), 'id'))?.passwordHash !== noPassword;
+  return (await findCredentials(context.services.database, viewerOf(context)))?.passwordHash !== noPassword;
 }

@@ -3,7 +3,7 @@ import { viewerOf } from '../../../../gateway/context.ts';
 import { apiError } from '../../../../gateway/errors.ts';
 import { claimImage } from '../../../instance/media/service/claim.ts';
 import type { Context } from '../../../model/context.ts';
-import { parseUserInput } from '../../../model/lookups.ts';
+import { resolveShownUserId } from '../../../model/lookups.ts';
 import { waitForAtLeast, type AtLeast } from '../../../model/read-your-writes.ts';
 import { fail, toResult, type Result } from '../../../model/result.ts';
 import type { ProfileField, UserRow } from '../../../model/rows/user-row.ts';
@@ -36,10 +36,9 @@ export async function getViewer(context: Context, { atLeast }: AtLeast = {}): Pr
 
 export async function getUser(context: Context, args: { readonly handle: string } & AtLeast): Promise<UserRow | null> {
   await waitForAtLeast(context, ['network'], args.atLeast);
-  const userId = parseUserInput(args.handle, context.services);
-  if (userId === undefined) return null;
   await context.services.hydration.attachCache(context.loaders);
-  return context.loaders.shownUser(userId);
+  const userId = await resolveShownUserId(args.handle, context);
+  return userId ? context.loaders.shownUser(userId) : null;
 }
 
 export async function updateProfile(context: Context, input: UpdateProfileInput): Promise<Result> {

@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto';
-import { userIdOf, type UserId } from '../../../../events/ids.ts';
+import type { UserId } from '../../../../events/ids.ts';
 import { positionParameter } from '../../../../events/position.ts';
 import { sendCommand } from '../../../../gateway/send-command.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
@@ -9,7 +9,7 @@ import { parseHandleInput } from '../../../model/lookups.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { fail, toResult, type Result } from '../../../model/result.ts';
 import { checkStorable } from '../../../model/values/storable.ts';
-import { attemptKeyOf, withLoginLimit } from '../check-password.ts';
+import { attemptKeyOf, resolveLoginName, withLoginLimit } from '../check-password.ts';
 import { completeLogin, openSession, type SessionResult } from '../open-session.ts';
 import { requireReauthentication } from '../reauthentication.ts';
 import { findCredentials, findRecoveryCode } from '../queries.ts';
@@ -39,15 +39,14 @@ export async function recoverAccount(context: Context, input: RecoverInput): Pro
   const { services } = context;
   checkStorable(input.newPassword, 'newPassword');
   if (!isLongEnough(input.newPassword)) return fail('password-too-short', 'newPassword');
-  const handle = parseHandleInput(input.handle);
-  if (handle === undefined) return fail('wrong-recovery-code');
-  const userId = userIdOf(handle, services.namespace);
+  if (parseHandleInput(input.handle) === undefined) return fail('wrong-recovery-code');
+  const { userId, attemptName } = await resolveLoginName(services, input.handle);
   const codeHash = hashRecoveryCode(userId, input.code);
   // Counted separately from passwords, because users who need recovery have often exhausted those attempts.
-  const credentials = await withLoginLimit(services, attemptKeyOf(context, `code of ${handle}`), async () => {
+  const credentials = await withLoginLimit(services, attemptKeyOf(context, `code of ${attemptName}`), async () => {
     await waitForLogTail(services);
     const matches = (await findRecoveryCode(services.database, userId))?.codeHash === codeHash;
-    return matches ? findCredentials(services.database, handle) : null;
+    return matches ? findCredentials(services.database, userId) : null;
   });
   if (credentials === null) return fail('wrong-recovery-code');
   if (credentials.suspended) return completeLogin(context, credentials);

@@ -1,15 +1,15 @@
 import { isDeepStrictEqual } from 'node:util';
-import { userIdOf, type UserId } from '../../../../events/ids.ts';
+import type { UserId } from '../../../../events/ids.ts';
 import { hasCode } from '../../../../gateway/errors.ts';
 import { sendCommand } from '../../../../gateway/send-command.ts';
-import type { Context, NetworkServices } from '../../../model/context.ts';
+import type { Context } from '../../../model/context.ts';
 import { waitForPosition } from '../../../model/read-your-writes.ts';
 import { fail, toResult, type Result } from '../../../model/result.ts';
 import { noPassword } from '../../accounts/login-methods.ts';
 import { release, reserve, type Reservation } from '../reservations.ts';
 import { findCurrentUser, type LookupServices } from './read.ts';
-import type { Command } from '../../../../actors/decider.ts';
-import type { CommandResult } from '../../../../gateway/context.ts';
+import type { Claimer } from '../../handles/claims.ts';
+import { planAccount, prepareAccount } from '../../handles/new-account.ts';
 import type { ProductProfile } from '../../accounts/commands.ts';
 import { unpackPosition } from '../../../../events/position.ts';
 
@@ -19,9 +19,8 @@ export interface AssignedUser {
 }
 
 /** A request and a migration send their commands in different ways. */
-export interface Assigner {
-  readonly services: LookupServices & Pick<NetworkServices, 'namespace'>;
-  send(userId: UserId, command: Command): Promise<CommandResult>;
+export interface Assigner extends Claimer {
+  readonly services: LookupServices & Claimer['services'];
 }
 
 export interface NewAccount {
@@ -29,6 +28,8 @@ export interface NewAccount {
   readonly profile?: ProductProfile | undefined;
   /** The open channels to join. A migration passes none, because its users are not newcomers. */
   readonly channelIds?: readonly UserId[];
+  /** The handle may be a former one of another account. */
+  readonly takesFormer?: boolean;
 }
 
 export const assignerOf = (context: Context): Assigner => ({
@@ -65,12 +66,13 @@ async function send(
   assigner: Assigner,
   externalId: string,
   { handle, action }: Reservation,
-  { name = handle, profile, channelIds = [] }: NewAccount,
+  { name = handle, profile, channelIds = [], takesFormer = false }: NewAccount,
 ): Promise<Result<AssignedUser>> {
-  const userId = userIdOf(handle, assigner.services.namespace);
+  const plan = await planAccount(assigner.services, handle, action === 'create' && takesFormer);
+  const { userId } = plan;
   const command =
     action === 'create'
-      ? ({
+      ? await prepareAccount(assigner, plan, {
           type: 'RegisterUser',
           handle,
           name,
@@ -78,8 +80,9 @@ async function send(
           externalId,
           ...(profile && { profile }),
           ...(channelIds.length > 0 && { channelIds }),
-        } as const)
+        })
       : ({ type: 'LinkExternalId', externalId } as const);
+  if (command === undefined) return fail('handle-taken', 'handle');
   try {
     const reply = await assigner.send(userId, command);
     if (reply.accepted) await waitForPosition(assigner.services, ['network'], reply.position);

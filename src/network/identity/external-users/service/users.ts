@@ -1,15 +1,14 @@
-import { userIdOf } from '../../../../events/ids.ts';
 import { requireServerKey } from '../../../../gateway/context.ts';
 import { apiError } from '../../../../gateway/errors.ts';
 import { toGeneratedHandle, type Handle } from '../../../../platform/handle.ts';
 import type { Context, NetworkServices } from '../../../model/context.ts';
-import { parseHandleInput, findHandle } from '../../../model/lookups.ts';
+import { parseHandleInput, resolveUserId } from '../../../model/lookups.ts';
 import { fail, type Result } from '../../../model/result.ts';
 import { toValidName } from '../../accounts/names.ts';
-import { findCredentials } from '../../accounts/queries.ts';
-import { findApplication } from '../../registration/applications.ts';
+import { findCredentials, findCurrentHandle } from '../../accounts/queries.ts';
+import { readName } from '../../handles/queries.ts';
+import { isHandleReserved, isSiteStaff } from '../../handles/reserved.ts';
 import { findRole } from '../../roles/roles.ts';
-import { isDeleted } from '../queries.ts';
 import { rethrowAsApiError } from '../../../model/settings/append-failure.ts';
 import { assign, findAssigned, type AssignedUser, assignerOf } from './assign.ts';
 import { parseServerData } from '../../../model/values/data-input.ts';
@@ -36,9 +35,10 @@ export async function linkUser(
   requireServerKey(context);
   const { services } = context;
   const assigned = await findAssigned(services, externalId);
-  const handle = await findHandle(handleInput, context);
-  const account = handle && (await findCredentials(services.database, handle));
-  if (!account) return fail('user-not-found', 'handle');
+  const userId = await resolveUserId(handleInput, context);
+  const account = userId && (await findCredentials(services.database, userId));
+  const handle = account && (await findCurrentHandle(services.database, account.userId));
+  if (!account || !handle) return fail('user-not-found', 'handle');
   if (account.suspended) return fail('account-suspended', 'handle');
   // Only an operator can decide that a server key may act as staff.
   if (!assigned && (await findRole(services, account.userId)))
@@ -50,8 +50,12 @@ export async function linkUser(
 
 async function createUser(context: Context, input: EnsureUserInput): Promise<Result<AssignedUser>> {
   const { services } = context;
-  const handle = await chooseHandle(services, input.handle ?? undefined);
-  if (handle === undefined) return fail('handle-invalid', 'handle');
+  const requested = parseHandleInput(input.handle ?? toGeneratedHandle(randomHex(services, 8)));
+  if (requested === undefined) return fail('handle-invalid', 'handle');
+  const { owner } = await readName(services, requested);
+  // A deleted user who returns with the same handle gets a suffix. Their external id is gone, so anyone else does too.
+  const handle = owner?.isCurrent && owner.isDeleted ? (`${requested.slice(0, 23)}_${randomHex(services, 3)}` as Handle) : requested;
+  const takesFormer = owner !== null && !owner.isCurrent && !(await isSiteStaff(services, owner.id));
   const name = toValidName(input.name ?? '');
   const data = parseServerData(context, input.data, limits.userDataBytesMax);
   if (await isHandleReserved(services, handle)) return fail('handle-taken', 'handle');
@@ -60,25 +64,8 @@ async function createUser(context: Context, input: EnsureUserInput): Promise<Res
     assignerOf(context),
     input.externalId,
     { handle, action: 'create' },
-    { name, profile: data ? { data } : undefined, channelIds },
+    { name, profile: data ? { data } : undefined, channelIds, takesFormer },
   );
 }
 
-type HandleServices = Pick<NetworkServices, 'database' | 'clock' | 'random' | 'namespace'> & Partial<Pick<NetworkServices, 'operators'>>;
-
-/** Whether an operator who has not signed up yet, or an applicant, has a claim to the handle. */
-export async function isHandleReserved(services: HandleServices, handle: Handle): Promise<boolean> {
-  const application = await findApplication(services, handle);
-  return (
-    services.operators?.isReserved(userIdOf(handle, services.namespace)) === true ||
-    (application !== undefined && application.state !== 'refused')
-  );
-}
-
-/** Handles are never reused, so a deleted user who returns with the same one gets a suffix. Their external id is gone, so anyone else does too. */
-async function chooseHandle({ database, namespace, random }: NetworkServices, requested: string | undefined): Promise<Handle | undefined> {
-  const randomHex = (bytes: number) => Buffer.from(random.bytes(bytes)).toString('hex');
-  const handle = parseHandleInput(requested ?? toGeneratedHandle(randomHex(8)));
-  if (handle === undefined || !(await isDeleted(database, userIdOf(handle, namespace)))) return handle;
-  return parseHandleInput(`${handle.slice(0, 23)}_${randomHex(3)}`);
-}
+const randomHex = ({ random }: NetworkServices, bytes: number): string => Buffer.from(random.bytes(bytes)).toString('hex');

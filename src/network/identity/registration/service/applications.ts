@@ -1,5 +1,5 @@
 import { limits } from '../../../../config/limits.ts';
-import { userIdOf, type UserId } from '../../../../events/ids.ts';
+import type { UserId } from '../../../../events/ids.ts';
 import { pageRange } from '../../../../gateway/connections.ts';
 import { sendCommand } from '../../../../gateway/send-command.ts';
 import { apiError, badUserInput } from '../../../../gateway/errors.ts';
@@ -13,6 +13,8 @@ import { markApproved, markRejected, removeApplication, countApplications, listA
 import type { Admission } from '../events.ts';
 import { createAccount, type SignUpResult } from '../sign-up.ts';
 import { notifyOfApproval } from '../mails.ts';
+import { waitForLogTail } from '../../../model/read-your-writes.ts';
+import { planAccount } from '../../handles/new-account.ts';
 
 // Staff review of applications. Every function checks the viewer's role, and decisions are added to the moderation record.
 
@@ -57,11 +59,12 @@ export async function refuseApplications(context: Context, ids: readonly string[
 
 async function createApprovedAccount(context: Context, { id, handle, command }: Application): Promise<SignUpResult> {
   const { services } = context;
-  const userId = userIdOf(handle, services.namespace);
+  await waitForLogTail(services);
+  const plan = await planAccount(services, handle);
   // The handle may have been added to `--operators` since the application was filed.
-  if (services.operators.isReserved(userId)) return fail('handle-taken');
+  if (services.operators.isReserved(plan.name.nameId)) return fail('handle-taken');
   const create = async (owner?: UserId): Promise<SignUpResult> =>
-    owner && owner !== userId ? fail('identity-taken') : createAccount(context, userId, command, id);
+    owner && owner !== plan.userId ? fail('identity-taken') : createAccount(context, plan, command, id);
   return command.identity === undefined ? create() : withIdentity(services, command.identity, create);
 }
 

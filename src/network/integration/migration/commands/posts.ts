@@ -10,6 +10,7 @@ import type { UserId } from '../../../../events/ids.ts';
 import { parsePostId, type PostId } from '../../../model/values/post-id.ts';
 import { checkMigratedAccount, subjectOf, type MigrationState } from './state.ts';
 import { withCurrentAudience, type NarrowingState } from '../../../content/narrowing/commands.ts';
+import { formatOfDetails } from '../../../content/posts/details.ts';
 
 /** A product may hide a post for reasons of its own, so a channel's managers can neither read nor restore it. */
 export const migratedRemoval = (postId: PostId, channelId: UserId | null | undefined) =>
@@ -23,6 +24,7 @@ export const migratedLock = (threadId: PostId, channelId: UserId | null | undefi
 const migratePost = defineCommand('MigratePost', {
   rateLimit: 'unlimited',
   format: 10,
+  requiredFormat: formatOfDetails,
   fields: {
     ...migratableFields,
     asHistory: field.flag,
@@ -50,6 +52,7 @@ export const isUnedited = ({ editCounts, correctionCounts }: EditsState, postId:
 const correctPost = defineCommand('CorrectPost', {
   rateLimit: 'unlimited',
   format: 9,
+  requiredFormat: formatOfDetails,
   fields: {
     postId: field.id(parsePostId),
     number: field.integer,

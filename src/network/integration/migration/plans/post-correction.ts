@@ -1,4 +1,4 @@
-import { inChannel, mentionedHandles } from '../../../content/posts/details.ts';
+import { inChannel, mentionedKeys } from '../../../content/posts/details.ts';
 import { parsePostOptions } from '../../../content/posts/input.ts';
 import { idTimestamp } from '../../../model/values/post-id.ts';
 import type { Batch } from '../batch.ts';
@@ -34,13 +34,13 @@ export function planContent(
   if (refusal) return { fields, refusal };
 
   const channel = post.channelId === null ? undefined : readers.channels.get(post.channelId)!;
-  const formerHandles = post.listedMentions ?? mentionedHandles(post);
+  const formerHandles = post.listedMentions ?? mentionedKeys(post);
   const { visibility: _visibility, ...given } = row.details;
   const details = {
     ...given,
     ...(statesMentions(row, post)
       ? mentionsOf(batch, row)
-      : { mentions: post.listedMentions ?? mentionedHandles({ text: row.text }).filter((handle) => formerHandles.includes(handle)) }),
+      : { mentions: post.listedMentions ?? mentionedKeys({ text: row.text }).filter((handle) => formerHandles.includes(handle)) }),
     ...(row.sensitive === undefined && post.sensitive && post.contentWarning === null && { sensitive: true as const }),
     ...(post.media && { media: post.media }),
     ...(channel ? inChannel(channel.reference) : parsePostOptions({ visibility: post.visibility })),

@@ -2,7 +2,7 @@ import { userIdOf } from '../../../../events/ids.ts';
 import { toGeneratedHandle, type Handle } from '../../../../platform/handle.ts';
 import { isDeleted } from '../../../identity/external-users/queries.ts';
 import { assign, type Assigner } from '../../../identity/external-users/service/assign.ts';
-import { isHandleReserved } from '../../../identity/external-users/service/users.ts';
+import { isHandleReserved } from '../../../identity/handles/reserved.ts';
 import type { MigrationServices, Pass } from '../batch.ts';
 import { findUserEntries, recordUsers, type UserEntry } from '../ledger/users.ts';
 import { named, type Outcome, type Refusal } from '../outcome.ts';

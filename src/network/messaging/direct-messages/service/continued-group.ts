@@ -1,7 +1,7 @@
 import type { UserId } from '../../../../events/ids.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import type { Context } from '../../../model/context.ts';
-import { parseUserInput } from '../../../model/lookups.ts';
+import { resolveUserIds } from '../../../model/lookups.ts';
 import { findFormerMembers, findNewestGroups } from '../../groups/queries.ts';
 import type { ConversationRow } from '../queries/conversations.ts';
 import { findMessage } from '../queries/messages.ts';
@@ -23,7 +23,7 @@ export async function findContinuedGroup(
   // Without a parent, nothing ties a reply to one person to a group.
   if (inReplyTo === undefined && to.length === 1) return undefined;
   const { database } = context.services;
-  const addressed = to.flatMap((handle) => parseUserInput(handle, context.services) ?? []);
+  const addressed = await resolveUserIds(to, context);
   for (const id of await findCandidates(context, inReplyTo)) {
     const conversation = await getConversation(context, { id });
     if (!conversation?.group || !conversation.reachable.every((user) => addressed.includes(user) || mentioned.includes(user))) continue;

@@ -7,7 +7,7 @@ import { badUserInput } from '../../../../gateway/errors.ts';
 import { serverMessage } from '../../../../i18n/server-message.ts';
 import { normalizeText, parsePostOptions } from '../../../content/posts/input.ts';
 import type { Context } from '../../../model/context.ts';
-import { parseUserInput } from '../../../model/lookups.ts';
+import { resolveUserIds } from '../../../model/lookups.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { fail, toResult, type Failure, type IdempotentInput, type Result } from '../../../model/result.ts';
 import type { PostRow } from '../../../model/rows/post-row.ts';
@@ -59,7 +59,7 @@ export async function sendMessage(context: Context, input: SendMessageInput): Pr
   if (!attached.ok) return attached;
   const { media } = attached;
 
-  const addressees = findAddressees(context, conversation, input);
+  const addressees = await findAddressees(context, conversation, input);
   const refusal = findRefusal(conversation, addressees, recipientField) ?? (await checkRecipients(context, conversation, recipientField));
   const command: SendMessage = {
     type: 'SendMessage',
@@ -97,7 +97,7 @@ export async function receiveMessage(
   if (group && !canWrite(group)) return { ok: true };
   const conversation = group ?? (await findDestination(context, { to }));
   if (conversation === undefined) return fail('user-not-found', 'to');
-  const named = new Set([...findAddressees(context, conversation, { shownMembers: to }), ...mentioned]);
+  const named = new Set([...(await findAddressees(context, conversation, { shownMembers: to })), ...mentioned]);
   const addressees = conversation.otherIds.filter((user) => named.has(user));
   const command: SendMessage = {
     ...message,
@@ -149,13 +149,13 @@ async function findDestination(
 }
 
 /** The other members, without those of a group whom the sender did not see. */
-function findAddressees(
-  { services }: Context,
+async function findAddressees(
+  context: Context,
   { otherIds, group }: ConversationRow,
   { shownMembers }: Pick<SendMessageInput, 'shownMembers'>,
-): readonly UserId[] {
+): Promise<readonly UserId[]> {
   if (!shownMembers || !group) return otherIds;
-  const shown = new Set(shownMembers.slice(0, limits.conversationPeopleMax).map((member) => parseUserInput(member, services)));
+  const shown = new Set(await resolveUserIds(shownMembers.slice(0, limits.conversationPeopleMax), context));
   return otherIds.filter((user) => shown.has(user));
 }
 

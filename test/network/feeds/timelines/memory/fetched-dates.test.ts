@@ -1,11 +1,11 @@
 import { expect, test, vi } from 'vitest';
 import { newLogId, userIdOf, type UserId } from '../../../../../src/events/ids.ts';
 import { TimelineIndex } from '../../../../../src/network/feeds/timelines/memory/timeline-index.ts';
-import type { Handle } from '../../../../../src/platform/handle.ts';
+import type { AccountKey } from '../../../../../src/platform/handle.ts';
 import { systemRandom } from '../../../../../src/platform/random.ts';
 
 const position = { logId: newLogId(systemRandom), commit: 1, index: 0 };
-const idOf = (handle: string) => userIdOf(handle as Handle, position.logId);
+const idOf = (handle: string) => userIdOf(handle as AccountKey, position.logId);
 const [viewer, early, late, other] = [idOf('viewer'), idOf('early'), idOf('late'), idOf('other')];
 
 test("a viewer's followees are examined again only after a follow or a newly fetched post", () => {

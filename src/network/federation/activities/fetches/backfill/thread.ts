@@ -85,7 +85,7 @@ async function findUnwatchedInThread(db: Queryable, id: string): Promise<string[
     select uri from (table thread union all select post_id from ${live}.thread_links where thread_id = (table thread)) members
     join ${live}.posts using (id) join ${live}.remote_objects using (id)
     where not exists (select from ${live}.follows where followee = posts.author_id)
-      and not exists (select from ${live}.mentions where post_id = posts.id and strpos(handle, '@') = 0)
+      and not exists (select from ${live}.mentions where post_id = posts.id and strpos(user_key, '@') = 0)
       and not exists (select from ${live}.users where users.id = parent_author_id and host is null)
     order by id = $1 desc, random() limit ${limits.backfillRepliesMax + limits.remoteBackfillMax}`;
   return (await db.query<{ uri: string }>({ text, values: [id] })).map(({ uri }) => uri);

@@ -1,0 +1,7 @@
+import type { ExportSource } from '../../model/export/exporter.ts';
+import { listFormerHandles } from './queries.ts';
+
+export async function privateData({ database, user }: ExportSource): Promise<object> {
+  const formerHandles = await listFormerHandles(database, user.id);
+  return formerHandles.length > 0 ? { formerHandles } : {};
+}
