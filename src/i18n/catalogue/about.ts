@@ -182,12 +182,12 @@ export const aboutTexts = {
     ar: 'يبقى المحتوى المحذوف على الخادم وفي نسخه الاحتياطية حتى يمحوه المسؤولون. يمكنك أن تطلب منهم ذلك.',
   },
   'privacy.afterErasure': {
-    en: 'After erasure, the server still has your username, the times of your activity, who you replied to, messaged, blocked, invited or accepted as a follower, and moderation records. Other people’s posts that mention you also remain.',
-    de: 'Nach der endgültigen Löschung bleiben auf dem Server dein Nutzername, die Zeitpunkte deiner Aktivität, wem du geantwortet oder geschrieben hast, wen du blockiert, eingeladen oder als Follower angenommen hast, und Moderationsvorgänge. Auch Beiträge anderer, die dich erwähnen, bleiben.',
-    es: 'Tras el borrado definitivo, el servidor conserva tu nombre de usuario, las fechas de tu actividad, a quién respondiste, escribiste, bloqueaste, invitaste o aceptaste como seguidor, y los registros de moderación. También quedan las publicaciones ajenas que te mencionan.',
-    fr: 'Après l’effacement, le serveur conserve ton nom d’utilisateur, les dates de ton activité, à qui tu as répondu ou écrit, qui tu as bloqué, invité ou accepté comme abonné, et les dossiers de modération. Les publications des autres qui te mentionnent restent aussi.',
-    ja: '消去後も、ユーザー名、操作の日時、返信・メッセージ・ブロック・招待・フォロー承認の相手、モデレーションの記録はサーバーに残ります。あなたをメンションした他の人の投稿も残ります。',
-    ar: 'بعد المحو، يحتفظ الخادم باسم المستخدم وأوقات نشاطك ومن رددت عليهم أو راسلتهم أو حظرتهم أو دعوتهم أو قبلت متابعتهم وسجلات الإشراف. وتبقى أيضًا منشورات الآخرين التي تذكرك.',
+    en: 'After erasure, the server still has your username, possibly your former usernames, the times of your activity, who you replied to, messaged, blocked, invited or accepted as a follower, and moderation records. Other people’s posts that mention you also remain.',
+    de: 'Nach der endgültigen Löschung bleiben auf dem Server dein Nutzername, eventuell deine früheren Nutzernamen, die Zeitpunkte deiner Aktivität, wem du geantwortet oder geschrieben hast, wen du blockiert, eingeladen oder als Follower angenommen hast, und Moderationsvorgänge. Auch Beiträge anderer, die dich erwähnen, bleiben.',
+    es: 'Tras el borrado definitivo, el servidor conserva tu nombre de usuario, posiblemente los anteriores, las fechas de tu actividad, a quién respondiste, escribiste, bloqueaste, invitaste o aceptaste como seguidor, y los registros de moderación. También quedan las publicaciones ajenas que te mencionan.',
+    fr: 'Après l’effacement, le serveur conserve ton nom d’utilisateur, éventuellement les anciens, les dates de ton activité, à qui tu as répondu ou écrit, qui tu as bloqué, invité ou accepté comme abonné, et les dossiers de modération. Les publications des autres qui te mentionnent restent aussi.',
+    ja: '消去後も、ユーザー名（以前のものを含む場合があります）、操作の日時、返信・メッセージ・ブロック・招待・フォロー承認の相手、モデレーションの記録はサーバーに残ります。あなたをメンションした他の人の投稿も残ります。',
+    ar: 'بعد المحو، يحتفظ الخادم باسم المستخدم، وربما بأسمائك السابقة، وأوقات نشاطك ومن رددت عليهم أو راسلتهم أو حظرتهم أو دعوتهم أو قبلت متابعتهم وسجلات الإشراف. وتبقى أيضًا منشورات الآخرين التي تذكرك.',
   },
   'privacy.removal': {
     en: 'If someone else removes your post, it is kept for up to 30 days, so that a mistake can be undone. You and those who can restore it can still read it, and you can delete it sooner. After that, it is erased like a deleted post.',

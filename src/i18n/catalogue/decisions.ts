@@ -310,6 +310,14 @@ export const decisionsTexts = {
     ja: 'パスワード再設定リンクを発行しました',
     ar: 'أُنشئ رابط لكلمة مرور جديدة',
   },
+  'moderationLog.handleChanged': {
+    en: 'Username changed',
+    de: 'Nutzername geändert',
+    es: 'Nombre de usuario cambiado',
+    fr: 'Nom d’utilisateur modifié',
+    ja: 'ユーザー名を変更しました',
+    ar: 'تم تغيير اسم المستخدم',
+  },
   'moderationLog.passwordSet': {
     en: 'Password set by an admin',
     de: 'Passwort vom Admin gesetzt',

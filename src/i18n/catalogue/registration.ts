@@ -19,12 +19,12 @@ export const registrationTexts = {
     ar: 'طلب الانضمام',
   },
   'signUp.usernameHint': {
-    en: 'Use letters, numbers and underscores. You cannot change your username later.',
-    de: 'Verwende Buchstaben, Ziffern und Unterstriche. Du kannst deinen Nutzernamen später nicht ändern.',
-    es: 'Usa letras, números y guiones bajos. No podrás cambiar tu nombre de usuario.',
-    fr: 'Utilise des lettres, des chiffres et des tirets bas. Tu ne pourras pas changer de nom d’utilisateur.',
-    ja: '英数字とアンダースコアが使えます。ユーザー名は後から変更できません。',
-    ar: 'استخدم حروفًا لاتينية وأرقامًا وشرطات سفلية. لا يمكن تغيير اسم المستخدم لاحقًا.',
+    en: 'Use letters, numbers and underscores. You can put dots between them.',
+    de: 'Verwende Buchstaben, Ziffern und Unterstriche. Dazwischen kannst du Punkte setzen.',
+    es: 'Usa letras, números y guiones bajos. Puedes poner puntos entre ellos.',
+    fr: 'Utilise des lettres, des chiffres et des tirets bas. Tu peux mettre des points entre eux.',
+    ja: '英数字とアンダースコアが使えます。間にドットを入れることもできます。',
+    ar: 'استخدم حروفًا لاتينية وأرقامًا وشرطات سفلية. يمكنك وضع نقاط بينها.',
   },
   'signUp.reason': {
     en: 'Why would you like to join?',

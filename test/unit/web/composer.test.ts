@@ -9,12 +9,21 @@ test.each([
   ['(@a|da) and', '@ada'],
   ['今日は＠ad|さん', '＠ad'],
   ['Hi @bob.b@so|cial.example.', '@bob.b@social.example'],
+  ['Hi @ann.s|mith.', '@ann.smith'],
+  ['Hi @a|nn.smith. Bye', '@ann.smith'],
   ['#Straß|', '#Straß'],
   ['Yes :+1|', ':+1'],
-  ...['ada@exa|', 'https://example.org/#to|', 'https://example.org/@ad|', 'At 12:30|', ':D|', ':-D|', '@ada |'].map((text) => [
-    text,
-    undefined,
-  ]),
+  ...[
+    'ada@exa|',
+    'https://example.org/#to|',
+    'https://example.org/@ad|',
+    'At 12:30|',
+    ':D|',
+    ':-D|',
+    '@ada |',
+    'Thanks, @ada.|',
+    'ada@example.o|',
+  ].map((text) => [text, undefined]),
 ])('in "%s", the token to complete is %s', (typed, replaced) => {
   const text = typed!.replace('|', '');
   const token = completionTokenAt(text, typed!.indexOf('|'));

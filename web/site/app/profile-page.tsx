@@ -8,9 +8,9 @@ import { Empty } from '../components/empty.tsx';
 import { PageHeader } from '../components/page-header.tsx';
 import type { Profile as ProfileData } from '../model/fragments.generated.ts';
 import { storePost } from '../model/posts.ts';
-import { cachedUser, storeUser } from '../model/users.ts';
+import { cachedUser, dropProfile, storeUser } from '../model/users.ts';
 import { viewer } from '../model/viewer.ts';
-import { route } from '../navigation/router.ts';
+import { replaceHandle, route } from '../navigation/router.ts';
 import { profileQuery } from './operations.generated.ts';
 
 const ProfileContent = lazy(async () => (await import('./profile.tsx')).ProfileContent);
@@ -33,7 +33,7 @@ export function Profile({ handle }: { readonly handle: string }) {
   return (
     <>
       <PageHeader title={user.name} hasBack />
-      <ProfileContent profile={user as ProfileData} />
+      <ProfileContent key={user.id} profile={user as ProfileData} />
     </>
   );
 }
@@ -51,8 +51,9 @@ function useProfile(handle: string): ApiError | null {
     void execute(profileQuery, { handle }, controller.signal)
       .then(({ user }) => {
         for (const post of user?.pins ?? []) storePost(post);
-        if (user) storeUser(user);
-        else setError(new ApiError(t('profile.notFound', { handle }), 'NOT_FOUND'));
+        if (user) return replaceHandle(handle, storeUser(user).handle);
+        dropProfile(handle);
+        setError(new ApiError(t('profile.notFound', { handle }), 'NOT_FOUND'));
       })
       .catch((reason: unknown) => !controller.signal.aborted && setError(reason as ApiError));
     return () => controller.abort();

@@ -29,6 +29,7 @@ import { userMediaQuery, userTimelineQuery } from '../feeds/timelines/operations
 import { followOptionItems } from '../graph/follow-options/menu-items.ts';
 import { site } from '../../base/site.ts';
 import { DisplayName } from '../components/emoji-text.tsx';
+import { RichText } from '../components/rich-text.tsx';
 import './profile.css';
 
 const ListsDialog = lazy(async () => (await import('../feeds/lists/members.tsx')).ListsDialog, { hideSpinner: true });
@@ -46,7 +47,7 @@ export function ProfileContent({ profile }: { readonly profile: ProfileData }) {
   return (
     <>
       <ProfileCard profile={profile} />
-      <ProfilePosts handle={profile.handle} />
+      <ProfilePosts userId={profile.id} handle={profile.handle} />
     </>
   );
 }
@@ -66,7 +67,7 @@ const compact = new Intl.NumberFormat(locale, { notation: 'compact' });
 const countValues = (count: number) => ({ count, number: <b dir="auto">{compact.format(count)}</b> });
 
 function ProfileCard({ profile }: { readonly profile: ProfileData }) {
-  const { handle, name, bio, createdAt, followerCount, followingCount, postCount, followsViewer, viewerMutes } = profile;
+  const { id, handle, name, bio, createdAt, followerCount, followingCount, postCount, followsViewer, viewerMutes } = profile;
   const [isEditing, setEditing] = useState(false);
   const [isListsDialogOpen, setListsDialogOpen] = useState(false);
   const [domainItems, setDomainItems] = useState<readonly MenuItem[]>([]);
@@ -91,18 +92,17 @@ function ProfileCard({ profile }: { readonly profile: ProfileData }) {
               ...relationshipMenuItems(handle),
               ...domainItems,
               ...(profile.viewerFollows ? [{ icon: 'list', text: t('lists.addTo'), run: () => setListsDialogOpen(true) } as const] : []),
-              ...moderatorItems(handle),
-              { icon: 'flag', text: t('reports.report'), run: () => openReportDialog({ handle }, t('reports.user', { handle })) },
+              ...moderatorItems(id),
+              {
+                icon: 'flag',
+                text: t('reports.report'),
+                run: () => openReportDialog({ handle, userId: id }, t('reports.user', { handle })),
+              },
             ]}
           />
         )}
         {!isOwn && viewer.value && !profile.viewerBlocks && (
-          <a
-            class="button small"
-            href={siteUrl(conversationPath([handle]))}
-            aria-label={t('messages.message')}
-            title={t('messages.message')}
-          >
+          <a class="button small" href={siteUrl(conversationPath([id]))} aria-label={t('messages.message')} title={t('messages.message')}>
             <Icon name="letter" />
           </a>
         )}
@@ -130,7 +130,11 @@ function ProfileCard({ profile }: { readonly profile: ProfileData }) {
           <RelationButton handle={handle} relation="mute" />
         </p>
       )}
-      {bio !== '' && <LongText key={bio} text={bio} remote={profile.remote} />}
+      {bio !== '' && (
+        <LongText key={bio}>
+          <RichText text={bio} remote={profile.remote} />
+        </LongText>
+      )}
       <ProfileFields fields={profile.fields} remote={profile.remote} />
       <p class="profile-counts">
         <a href={siteUrl(`/@${handle}/following`)}>{rich('profile.followingCount', countValues(followingCount))}</a>
@@ -151,7 +155,7 @@ function ProfileCard({ profile }: { readonly profile: ProfileData }) {
 const tabs = { posts: t('posts.title'), replies: t('profile.withReplies'), media: t('profile.media') };
 type Tab = keyof typeof tabs;
 
-function ProfilePosts({ handle }: { readonly handle: string }) {
+function ProfilePosts({ userId, handle }: { readonly userId: string; readonly handle: string }) {
   const [tab, setTab] = useHistoryState<Tab>('tab', 'posts');
   const hasReplies = tab === 'replies';
   const { key } = route.value;
@@ -159,9 +163,9 @@ function ProfilePosts({ handle }: { readonly handle: string }) {
   const timeline = useMemo(
     () =>
       tab === 'media'
-        ? getTimeline(`@${handle} ${tab} ${key}`, { query: userMediaQuery, variables: { handle } })
-        : getTimeline(`@${handle} ${tab} ${key}`, { query: userTimelineQuery, variables: { handle, replies: hasReplies } }),
-    [handle, tab, key],
+        ? getTimeline(`@${userId} ${tab} ${key}`, { query: userMediaQuery, variables: { handle: userId } })
+        : getTimeline(`@${userId} ${tab} ${key}`, { query: userTimelineQuery, variables: { handle: userId, replies: hasReplies } }),
+    [userId, tab, key],
   );
   if (user?.viewerBlocks) return <Empty title={t('profile.blocked', { handle })} text={t('profile.blockedHint')} />;
   if (user?.viewerBlocksDomain) return <Empty title={t('profile.noVisiblePosts')} />;

@@ -1,10 +1,9 @@
+import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { t } from '../../base/texts.ts';
-import { RichText } from './rich-text.tsx';
-import type { TextProps } from './emoji-text.tsx';
 
 /** Shows a user's text, collapsed behind a "Show more" button if it has many lines. */
-export function LongText({ text, remote, language }: TextProps & { readonly language?: string | null }) {
+export function LongText({ language, children }: { readonly language?: string | null; readonly children: ComponentChildren }) {
   const paragraph = useRef<HTMLParagraphElement>(null);
   const [isOpen, setOpen] = useState(false);
   /** Undefined until it is measured. */
@@ -17,7 +16,7 @@ export function LongText({ text, remote, language }: TextProps & { readonly lang
   return (
     <>
       <p ref={paragraph} class={`post-text ${height}`} dir="auto" lang={language ?? undefined}>
-        <RichText text={text} remote={remote} />
+        {children}
       </p>
       {isLong && (
         <button type="button" class="button small" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>

@@ -68,6 +68,7 @@ export const emptyDraft: Draft = {
   without: [],
 };
 
+/** Each key starts with the id of the draft's author, because a handle can change. */
 export const drafts = storedSignal<Readonly<Record<string, Draft>>>('drafts', {});
 
 /** `draftKey` is, for example, the id of the parent post, the `commandId` of a rejected post, or "new". */
@@ -114,8 +115,8 @@ export function isDraftEmpty({ text, further = [], warning, inheritedWarning, pi
   return [text, ...further].join('').trim() === '' && (!warning || warning === inheritedWarning) && pictures.length === 0;
 }
 
-export function draftsOf(handle: string): Draft[] {
-  return Object.entries(drafts.value).flatMap(([key, draft]) => (key.startsWith(`${handle} `) ? draft : []));
+export function draftsOf(userId: string): Draft[] {
+  return Object.entries(drafts.value).flatMap(([key, draft]) => (key.startsWith(`${userId} `) ? draft : []));
 }
 
 /** The keys of the viewer's drafts. */
@@ -124,5 +125,5 @@ export function draftKeys(): string[] {
 }
 
 function keyOf(draftKey: string): string {
-  return `${viewer.peek()?.handle} ${draftKey}`;
+  return `${viewer.peek()?.id} ${draftKey}`;
 }

@@ -21,6 +21,7 @@ export type QuoteState = 'REVOKED' | 'SHOWN' | 'UNAVAILABLE';
 export type Role = 'MODERATOR' | 'OPERATOR';
 
 export type Author = {
+  readonly id: string;
   readonly handle: string;
   readonly name: string;
   readonly avatar: { readonly previewUrl: string } | null;
@@ -32,10 +33,10 @@ export type Author = {
   readonly viewerBlocks: boolean;
   readonly viewerMutes: boolean;
 };
-export const authorFragment = "fragment Author on User{handle name avatar{previewUrl}remote{url emojis{shortcode staticUrl}}viewerFollows viewerBlocks viewerMutes}";
+export const authorFragment = "fragment Author on User{id handle name avatar{previewUrl}remote{url emojis{shortcode staticUrl}}viewerFollows viewerBlocks viewerMutes}";
 
-export type User = Author & { readonly id: string; readonly locked: boolean; readonly viewerRequested: boolean };
-export const userFragment = "fragment User on User{id ...Author locked viewerRequested}";
+export type User = Author & { readonly locked: boolean; readonly viewerRequested: boolean };
+export const userFragment = "fragment User on User{...Author locked viewerRequested}";
 
 export type RemoteOrigin = {
   readonly url: string;

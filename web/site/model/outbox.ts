@@ -7,6 +7,7 @@ import type { CreatePostInput } from './operations.generated.ts';
 /** A post that the server has not accepted yet. It keeps its `commandId`, so a retry after a lost response or a reload posts nothing twice. */
 export interface PendingPost {
   readonly commandId: string;
+  /** The user's id. */
   readonly author: string;
   readonly input: Omit<CreatePostInput, 'commandId' | 'media'>;
   /** Describes the channel in `input`. */
@@ -21,7 +22,7 @@ export interface PendingPost {
 export const pendingPosts = storedSignal<readonly PendingPost[]>('outbox', []);
 
 /** The viewer's pending posts. */
-export const outbox = computed(() => pendingPosts.value.filter(({ author }) => author === viewer.value?.handle));
+export const outbox = computed(() => pendingPosts.value.filter(({ author }) => author === viewer.value?.id));
 
 /** Copies a failed post into a draft of its own, so that other drafts are not overwritten. */
 export function restoreDraft({ commandId, input, channel, scheduledAt, further = [], pictures = [] }: PendingPost): void {
@@ -55,13 +56,13 @@ export function removePendingPost(commandId: string): void {
 }
 
 /** Whether this browser holds drafts or pending posts of the user, which its next user could read. */
-export function hasUnsentDrafts(handle: string): boolean {
-  return pendingPosts.value.some(({ author }) => author === handle) || !draftsOf(handle).every(isDraftEmpty);
+export function hasUnsentDrafts(userId: string): boolean {
+  return pendingPosts.value.some(({ author }) => author === userId) || !draftsOf(userId).every(isDraftEmpty);
 }
 
-export function discardAllDrafts(handle: string): void {
-  pendingPosts.value = pendingPosts.peek().filter(({ author }) => author !== handle);
-  drafts.value = Object.fromEntries(Object.entries(drafts.peek()).filter(([key]) => !key.startsWith(`${handle} `)));
+export function discardAllDrafts(userId: string): void {
+  pendingPosts.value = pendingPosts.peek().filter(({ author }) => author !== userId);
+  drafts.value = Object.fromEntries(Object.entries(drafts.peek()).filter(([key]) => !key.startsWith(`${userId} `)));
 }
 
 /** Stops sending a post, and leaves it for the author to edit or discard. */

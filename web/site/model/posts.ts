@@ -1,6 +1,6 @@
 import { signal, type Signal } from '@preact/signals';
 import { execute } from '../../base/api.ts';
-import { storeUser } from './users.ts';
+import { renameListeners, storeUser } from './users.ts';
 import type { Post } from './fragments.generated.ts';
 import { postQuery } from './operations.generated.ts';
 
@@ -19,6 +19,14 @@ export function storePost(post: StoredPost): void {
   idsByPath.set(postPath(post), post.id);
   storeUser(post.author);
 }
+
+renameListeners.add((id, handle) => {
+  const written = [...posts.values()].flatMap((cached) => (cached.peek()?.author.id === id ? cached.peek()! : []));
+  // Reloading one post reveals the new handle, which then reaches the others.
+  if (handle === undefined) return void (written[0] && refreshPost(written[0].id));
+  for (const post of written)
+    updatePost(post.id, { author: { ...post.author, handle }, url: post.url.replace(`/@${post.author.handle}/`, `/@${handle}/`) });
+});
 
 /** Prevents a late response from bringing a deleted post back. */
 export function markDeleted(id: string): void {

@@ -1,10 +1,10 @@
 import { signal } from '@preact/signals';
 
-type ReportTarget =
+export type ReportTarget =
   | { readonly messageId: string; readonly author: string }
-  | { readonly postId: string; readonly author: string }
+  | { readonly postId: string; readonly author: string; readonly userId: string }
   | { readonly channelId: string }
-  | { readonly handle: string };
+  | { readonly handle: string; readonly userId: string };
 
 export const pendingReport = signal<{ readonly about: ReportTarget; readonly title: string } | null>(null);
 

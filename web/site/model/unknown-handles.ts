@@ -4,7 +4,7 @@ import { cachedUser } from './users.ts';
 import type { Operation } from '../../base/operation.ts';
 import type { User } from './fragments.generated.ts';
 
-// Checks whether mentioned handles exist. `Post.mentions` would make the thread query too complex, and bios have no such field.
+// Checks whether the handles in bios, messages and other texts exist. Only posts record whom they mention.
 
 /** The server's limit on aliases in one query. */
 const batchSize = 30;

@@ -2,7 +2,8 @@ import { computed, effect, signal } from '@preact/signals';
 import { execute, token } from '../../base/api.ts';
 import { storedSignal } from '../../base/storage.ts';
 import { clearViewCache } from '../navigation/view-cache.ts';
-import { clearUsers, storeUser } from './users.ts';
+import { clearMentions, expireMentions } from './mentions.ts';
+import { clearUsers, renameListeners, storeUser } from './users.ts';
 import { clearPosts } from './posts.ts';
 import { unread } from './unread.ts';
 import type { Profile } from './fragments.generated.ts';
@@ -35,17 +36,43 @@ effect(() => {
   const currentToken = token.value;
   if (currentToken === previousToken) return;
   if (previousToken !== undefined) {
-    clearPosts();
-    clearUsers();
-    clearViewCache();
+    clearCaches();
     unread.value = 0;
   }
   previousToken = currentToken;
   if (currentToken !== null) void loadViewer();
 });
 
+function clearCaches(): void {
+  clearPosts();
+  clearUsers();
+  clearMentions();
+  clearViewCache();
+}
+
+let previousViewer = viewer.peek();
+
+// The viewer's handle is in many cached views. After a rename, in this tab or another, `App` renders the page afresh.
+viewer.subscribe((me) => {
+  if (me && me.id === previousViewer?.id && me.handle !== previousViewer.handle) {
+    clearCaches();
+    storeUser(me);
+  }
+  previousViewer = me;
+});
+
+renameListeners.add((id) => {
+  expireMentions();
+  clearViewCache();
+  // The viewer was renamed on another device, or by an admin.
+  if (id === viewer.peek()?.id) void loadViewer();
+});
+
+/** The viewer, or the user whose session has ended. */
+export const lastViewer = computed(() => storedViewer.value?.profile);
+
 // Text that was rescued when a session ended is only for the same user.
-computed(() => storedViewer.value?.profile.handle).subscribe(() => (rescuedTexts.value = []));
+computed(() => lastViewer.value?.id).subscribe(() => (rescuedTexts.value = []));
 
 export async function loadViewer(): Promise<void> {
   const requestToken = token.peek();

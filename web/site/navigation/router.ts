@@ -3,6 +3,7 @@ import { rootUrl, toSitePath, siteUrl } from '../../base/urls.ts';
 import { closeAllOverlays, closeTopOverlay } from '../../base/overlays.ts';
 import { asksBeforeDiscarding } from '../../base/unsaved.ts';
 import { copyScroll, saveScroll, persistScroll } from './scroll.ts';
+import { normalizeHandle } from '../../../src/text/handles.ts';
 
 // The client-side router. Links to the site's routes change the view without a page load.
 
@@ -81,6 +82,15 @@ export function updateEntry(state: object): void {
 /** Changes the URL's query, such as `?top=day`, within the current history entry. The scroll position and the focus stay. */
 export function replaceQuery(query: string): void {
   history.replaceState(history.state, '', `${location.pathname}${query}`);
+  route.value = readRoute();
+}
+
+/** Corrects a former handle in the address of a profile, its lists or a post, within the current history entry. */
+export function replaceHandle(former: string, current: string): void {
+  const [, first = '', ...rest] = route.peek().path.split('/');
+  // The user may have left the page in the meantime.
+  if (former === current || !first.startsWith('@') || normalizeHandle(first) !== former) return;
+  history.replaceState(history.state, '', siteUrl([`/@${current}`, ...rest].join('/')) + location.search + location.hash);
   route.value = readRoute();
 }
 

@@ -19,6 +19,7 @@ import { QuotePolicySettings } from '../../content/quotes/policy.tsx';
 import { FederationSettings } from '../../federation/relationships/settings.tsx';
 import { BlockedDomains } from '../../graph/domain-blocks/settings.tsx';
 import { FollowEveryoneSetting } from '../../graph/followed-tags/follow-everyone.tsx';
+import { HandleSettings } from '../../identity/handles/settings.tsx';
 
 /** The pages below `/settings`. Each consists of `<section>` elements that the features provide. */
 export const settingsPages = [
@@ -41,6 +42,7 @@ function AccountPage() {
   const [changes, setChanges] = useState(0);
   return (
     <>
+      <HandleSettings />
       <EmailSettings />
       <LoginSettings onChanged={() => setChanges(changes + 1)} />
       <Sessions key={changes} />

@@ -21,6 +21,7 @@ import {
   type ChannelLinkQuery,
   type ChannelLinkSignUpQuery,
 } from './operations.generated.ts';
+import { RichText } from '../../components/rich-text.tsx';
 
 interface LinkProps {
   readonly code: string;
@@ -107,7 +108,9 @@ function Invitation({ code, link, signUp }: InvitationProps) {
       </header>
       {description && (
         <div>
-          <LongText key={description} text={description} />
+          <LongText key={description}>
+            <RichText text={description} />
+          </LongText>
         </div>
       )}
       <div class="channel-joining">

@@ -3,7 +3,7 @@ import { headlineOf } from '../../../../src/i18n/moderation.ts';
 import { rich, t } from '../../../base/texts.ts';
 import { siteUrl } from '../../../base/urls.ts';
 import { Time } from '../../../ui/time.tsx';
-import { Excerpt } from '../../components/rich-text.tsx';
+import { Excerpt } from '../../components/formatted-text.tsx';
 import { UserHandle } from '../../components/user-handle.tsx';
 import { postPath } from '../../model/posts.ts';
 import { RemovalActions } from '../removals/actions.tsx';

@@ -8,6 +8,7 @@ import { isMember } from './membership.ts';
 import type { Channel } from './operations.generated.ts';
 import { canRead, type ChannelProps } from './state.ts';
 import { AccessLabel, ChannelImage } from './summary.tsx';
+import { RichText } from '../../components/rich-text.tsx';
 
 /** Describes a channel below the header that names it. Members came for the posts, so they get a single line. */
 export function About(props: ChannelProps) {
@@ -60,7 +61,9 @@ function Description({ channel: { description, status, posting, hasManager } }: 
     <>
       {description && (
         <div>
-          <LongText key={description} text={description} />
+          <LongText key={description}>
+            <RichText text={description} />
+          </LongText>
         </div>
       )}
       {status === 'ACTIVE' && posting === 'MANAGERS' && <small>{t('channels.managersPost')}</small>}

@@ -10,7 +10,7 @@ import { PageHeader } from '../../components/page-header.tsx';
 import { PagedList } from '../../components/paged-list.tsx';
 import { Query } from '../../components/query.tsx';
 import { createPaged } from '../../model/pagination.ts';
-import { storeUser } from '../../model/users.ts';
+import { storeUser, idOfShown } from '../../model/users.ts';
 import { navigate, route } from '../../navigation/router.ts';
 import type { Failures } from '../../components/people-picker/people-picker.tsx';
 import { RevokeLinksField, revokeLinksIfChosen } from '../channel-links/revoke-field.tsx';
@@ -73,7 +73,7 @@ function People({ tab, managerIds, ...props }: ChannelProps & { readonly tab: Ta
     const failures = new Map<string, string>();
     let position: string | null = null;
     for (const handle of handles)
-      position = (await setRole(handle).catch(({ message }: Error) => void failures.set(handle, message))) ?? position;
+      position = (await setRole(idOfShown(handle)).catch(({ message }: Error) => void failures.set(handle, message))) ?? position;
     await showChanges(position);
     const members = handles.filter((handle) => !failures.has(handle) && !isListed(handle));
     if (members.length > 0) showToast(members.map((handle) => t('channels.alreadyJoined', { handle })).join(' '));

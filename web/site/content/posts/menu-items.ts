@@ -1,4 +1,3 @@
-import { textParts } from '../../../../src/text/text-parts.ts';
 import { siteUrl } from '../../../base/urls.ts';
 import { t } from '../../../base/texts.ts';
 import type { MenuItem } from '../../../ui/menu.tsx';
@@ -15,13 +14,15 @@ import { relationshipMenuItems } from '../../graph/relationships/menu-items.ts';
 import type { Post } from '../../model/fragments.generated.ts';
 import { managerItems } from '../channels/menu-items.ts';
 import { mustJoin } from '../channels/membership.ts';
+import { mentionRangesOf } from '../../model/mentions.ts';
+import { idOfShown } from '../../model/users.ts';
 
 /**
  * Offers "Mute thread" if the post alone shows that the viewer is a participant. The thread page loads all participants and has its own
  * button.
  */
 export function leaveThreadItems({ id, isReply, replyCount, author, inReplyTo, text }: Post): readonly MenuItem[] {
-  const mentioned = textParts(text).flatMap((part) => (part.type === 'mention' ? part.handle : []));
+  const mentioned = mentionRangesOf({ id, text })?.map(({ user }) => user.handle) ?? [];
   const isParticipant =
     route.peek().path === '/notifications' || [author.handle, inReplyTo?.author.handle ?? '', ...mentioned].some(isViewer);
   const canLeave = isParticipant && (isReply || replyCount > 0);
@@ -34,14 +35,14 @@ export function leaveThreadItems({ id, isReply, replyCount, author, inReplyTo, t
 }
 
 export function postMenuItems(post: Post): readonly MenuItem[] {
-  const { handle } = post.author;
+  const { id: authorId, handle } = post.author;
   const link: MenuItem = {
     icon: 'link',
     text: t('common.copyLink'),
     run: () => void copyToClipboard(new URL(siteUrl(postPath(post)), location.origin).href),
   };
   if (!viewer.peek()) return [link, ...originalItems(post)];
-  if (viewer.peek()!.handle === handle) {
+  if (viewer.peek()!.id === authorId) {
     const isOn = isPinned(post);
     const edit: MenuItem = { icon: 'feather', text: t('common.edit'), run: () => openPostDialog('edit', post.id) };
     const removePreview: MenuItem = { icon: 'close', text: t('linkPreviews.remove'), run: () => openPostDialog('removePreview', post.id) };
@@ -60,12 +61,13 @@ export function postMenuItems(post: Post): readonly MenuItem[] {
     ...originalItems(post),
     ...quoteItems(post),
     ...managerItems(post),
-    ...relationshipMenuItems(handle),
-    ...moderatorItems(handle, post.id),
+    // The handle may have passed to someone else since the post was loaded.
+    ...(idOfShown(handle) === authorId ? relationshipMenuItems(handle) : []),
+    ...moderatorItems(authorId, post.id),
     {
       icon: 'flag',
       text: t('reports.report'),
-      run: () => openReportDialog({ postId: post.id, author: handle }, t('reports.post', { handle })),
+      run: () => openReportDialog({ postId: post.id, author: handle, userId: authorId }, t('reports.post', { handle })),
     },
   ];
 }

@@ -12,6 +12,8 @@ import { EmojiText } from '../../components/emoji-text.tsx';
 import { LinkCard } from '../link-previews/card.tsx';
 import { PollCard } from '../polls/poll.tsx';
 import { QuoteCard } from '../quotes/quote.tsx';
+import { FormattedText } from '../../components/formatted-text.tsx';
+import { mentionRangesOf } from '../../model/mentions.ts';
 
 /** A post's text, images, poll, link preview and quote. A content warning hides all of them. The sensitive flag alone hides only the images. */
 export function PostText({ post, isFocal = false }: { readonly post: Post; readonly isFocal?: boolean }) {
@@ -24,12 +26,18 @@ export function PostText({ post, isFocal = false }: { readonly post: Post; reado
   if (filtered && !isFilterDismissed) return <FilteredPost warning={filtered} onShow={() => setFilterDismissed(true)} />;
   const mediaWarning = filterWarningOf(post.viewerFilters, 'media') ?? (sensitive ? t('posts.sensitive') : null);
   const warning = contentWarning ?? (media.length > 0 || post.linkPreview?.image ? mediaWarning : null);
+  const ranges = mentionRangesOf(post);
+  const mentioned = (_: string, offset: number) => ranges?.find(({ start }) => start === offset)?.user.handle;
   // Only a post with data can lack both text and images.
   const isDataOnly = text.trim() === '' && media.length === 0;
   const body = isDataOnly ? (
     <p class="post-notice">{t('posts.dataOnly')}</p>
   ) : (
-    text !== '' && <LongText text={text} remote={post.remote} language={post.language} />
+    text !== '' && (
+      <LongText language={post.language}>
+        <FormattedText text={text} remote={post.remote} mentioned={mentioned} />
+      </LongText>
+    )
   );
   return (
     <>

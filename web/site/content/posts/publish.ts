@@ -13,6 +13,8 @@ import { keysOf } from '../../instance/media/draft-images.ts';
 import { connection } from '../../../base/live.ts';
 import type { Post } from '../../model/fragments.generated.ts';
 import { createPostMutation, type CreatePostInput } from '../../model/operations.generated.ts';
+// Converts the drafts of earlier versions.
+import '../../model/draft-authors.ts';
 
 const retryMs = 3_000;
 
@@ -21,7 +23,7 @@ export function publishDraft(draftKey: string, input: PendingPost['input'], chan
     text.trim() ? { commandId: newCommandId(), text: text.trim() } : [],
   );
   const { pictures = [], scheduledAt } = draftOf(draftKey);
-  const pending = { commandId: newCommandId(), author: viewer.peek()!.handle, input, channel, further, pictures, scheduledAt };
+  const pending = { commandId: newCommandId(), author: viewer.peek()!.id, input, channel, further, pictures, scheduledAt };
   pendingPosts.value = [...pendingPosts.peek(), pending];
   discardDraft(draftKey);
   void deliverWithImages(pending);
@@ -112,10 +114,10 @@ function advance({ commandId, author, input, channel, further: [next, ...further
 
 // Sending resumes after a reload, a login or a reconnection.
 effect(() => {
-  const handle = viewer.value?.handle;
-  if (handle === undefined || connection.value !== 'live') return;
+  const userId = viewer.value?.id;
+  if (userId === undefined || connection.value !== 'live') return;
   untracked(() => {
     for (const pending of unsent()) void deliverWithImages(pending);
-    for (const key of draftsOf(handle).flatMap(keysOf)) void upload(key);
+    for (const key of draftsOf(userId).flatMap(keysOf)) void upload(key);
   });
 });

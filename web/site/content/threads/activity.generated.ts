@@ -9,6 +9,7 @@ export type FilterContext = 'ACCOUNT' | 'HOME' | 'NOTIFICATIONS' | 'PUBLIC' | 'T
 export type ThreadInput = { readonly commandId?: string | null; readonly id: string };
 
 export type SummarizedPost = {
+  readonly id: string;
   readonly url: string;
   readonly text: string;
   readonly contentWarning: string | null;
@@ -20,7 +21,7 @@ export type SummarizedPost = {
   }>;
   readonly media: ReadonlyArray<{ readonly description: string | null }>;
 };
-export const summarizedPostFragment = "fragment SummarizedPost on Post{url text contentWarning sensitive viewerFilters{title action contexts}media{description}}";
+export const summarizedPostFragment = "fragment SummarizedPost on Post{id url text contentWarning sensitive viewerFilters{title action contexts}media{description}}";
 
 export type ThreadActivity = {
   readonly threadId: string;

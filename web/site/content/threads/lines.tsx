@@ -14,6 +14,7 @@ import { NewMark } from './new-mark.tsx';
 import { changeThread } from './participation.ts';
 import { unhideReplyMutation, hideReplyMutation, hideRepliesOfMutation } from './operations.generated.ts';
 import { lazy } from '../../../ui/lazy.tsx';
+import { idOfShown } from '../../model/users.ts';
 
 const RemovedPostById = lazy(async () => (await import('../removals/pages.tsx')).RemovedPostById);
 
@@ -83,7 +84,7 @@ export function lineMenuItems({ id, hidden, viewerMayHide }: Line): MenuItem[] {
 async function blockAndHideReplies(handle: string): Promise<void> {
   if (!(await toggleRelationship('block', handle))) return;
   try {
-    while ((await mutateOnce(hideRepliesOfMutation, { handle })).count > 0);
+    while ((await mutateOnce(hideRepliesOfMutation, { handle: idOfShown(handle) })).count > 0);
     showToast(t('blocks.done', { handle }));
   } catch (error) {
     showToast((error as ApiError).message);

@@ -10,7 +10,7 @@ import { idAtPath, latestReply, cachedPost, postsInView } from '../../model/post
 import { createThread, type Thread as OpenThread, type ThreadLines } from './thread.ts';
 import { viewer } from '../../model/viewer.ts';
 import { PageHeader } from '../../components/page-header.tsx';
-import { route } from '../../navigation/router.ts';
+import { replaceHandle, route } from '../../navigation/router.ts';
 import { useViewCache } from '../../navigation/use-view-cache.ts';
 import { Windowed } from '../../components/windowed.tsx';
 import { Composer } from '../posts/composer/composer.tsx';
@@ -28,6 +28,7 @@ import { ThreadSize } from './thread-size.tsx';
 import { Empty } from '../../components/empty.tsx';
 import { lazy } from '../../../ui/lazy.tsx';
 import { isMember, mustJoin } from '../channels/membership.ts';
+import { normalizeHandle } from '../../../../src/text/handles.ts';
 import './page.css';
 
 const RemovedPostAt = lazy(async () => (await import('../removals/pages.tsx')).RemovedPostAt);
@@ -49,6 +50,8 @@ export function Thread({ path }: { readonly path: string }) {
     postsInView.value = ids;
     return () => void (postsInView.value = []);
   }, [lines]);
+  const author = lines && post?.author.handle;
+  useEffect(() => void (author && replaceHandle(normalizeHandle(path.split('/')[1]!) ?? author, author)), [author]);
   // Two history entries of one post share this component, and can differ in their order.
   useEffect(() => thread.setOrder(orderInUrl()), [route.value.key]);
   const reply = latestReply.value;

@@ -6,12 +6,13 @@ import './lists.css';
 import { ToggleButton, type ToggleProps } from '../../../ui/toggle-button.tsx';
 import { removeFromListMutation, createListMutation, addToListMutation } from './operations.generated.ts';
 import { formLimits } from '../../../ui/form-limits.ts';
+import { idOfShown } from '../../model/users.ts';
 
 /** Incremented whenever a list changes, to invalidate cached views. */
 export const listsVersion = signal(0);
 
 export async function setMember(id: string, handle: string, isMember: boolean): Promise<void> {
-  await mutate(isMember ? addToListMutation : removeFromListMutation, { id, handle });
+  await mutate(isMember ? addToListMutation : removeFromListMutation, { id, handle: idOfShown(handle) });
   listsVersion.value += 1;
 }
 

@@ -4,7 +4,7 @@ import { t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { Query } from '../../components/query.tsx';
 import { createPaged } from '../../model/pagination.ts';
-import { storeUser } from '../../model/users.ts';
+import { storeUser, idOfShown } from '../../model/users.ts';
 import { viewer } from '../../model/viewer.ts';
 import { PagedList } from '../../components/paged-list.tsx';
 import { UserRow } from '../../graph/relationships/user-row.tsx';
@@ -44,7 +44,7 @@ function createCandidateList(id: string) {
 export function ListsDialog({ handle, onClose }: { readonly handle: string; readonly onClose: () => void }) {
   return (
     <Dialog title={t('lists.memberships', { handle })} onClose={onClose}>
-      <Query query={listsWithUserQuery} variables={{ handle }}>
+      <Query query={listsWithUserQuery} variables={{ handle: idOfShown(handle) }}>
         {({ lists, having: memberships }, reload) => (
           <>
             <ul class="list-rows">

@@ -4,7 +4,7 @@ import { siteUrl } from '../../../base/urls.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { fullTime, Time } from '../../../ui/time.tsx';
 import { NameWithHost } from '../../components/names.tsx';
-import { Excerpt } from '../../components/rich-text.tsx';
+import { Excerpt } from '../../components/formatted-text.tsx';
 import { UserAvatar } from '../../components/user-avatar.tsx';
 import { isMutedOrBlocked } from '../../model/users.ts';
 import { isViewer } from '../../model/viewer.ts';

@@ -19,13 +19,13 @@ export type NewNotificationsSubscription = {
       readonly group: string | null;
       readonly createdAt: string;
       readonly isNewMember: boolean;
-      readonly actor: Author & { readonly id: string; readonly locked: boolean; readonly viewerRequested: boolean };
+      readonly actor: Author & { readonly locked: boolean; readonly viewerRequested: boolean };
       readonly post: Post | null;
     };
   };
 };
 export const newNotificationsSubscription = (
-  "subscription($after:String$since:Position){edge:notifications(after:$after since:$since groupThreads:true){cursor node{id kind group createdAt isNewMember actor{id ...Author locked viewerRequested}post{...Post}}}}" + authorFragment + postFragment + postContentFragment + mediaFragment
+  "subscription($after:String$since:Position){edge:notifications(after:$after since:$since groupThreads:true){cursor node{id kind group createdAt isNewMember actor{...Author locked viewerRequested}post{...Post}}}}" + authorFragment + postFragment + postContentFragment + mediaFragment
 ) as Operation<NewNotificationsSubscription, { readonly after?: string | null; readonly since?: string | null }>;
 
 export type ReadNotificationsSubscription = { readonly readNotifications: { readonly upTo: string } };

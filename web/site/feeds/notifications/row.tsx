@@ -10,7 +10,7 @@ import { UserAvatar } from '../../components/user-avatar.tsx';
 import { Names, NameWithHost } from '../../components/names.tsx';
 import { summaryOf } from '../../content/posts/summary.ts';
 import { ChannelLabel } from '../../content/channels/label.tsx';
-import { Excerpt } from '../../components/rich-text.tsx';
+import { Excerpt } from '../../components/formatted-text.tsx';
 import { cardLinkProps } from '../../navigation/router.ts';
 
 const displayByKind = {

@@ -16,6 +16,7 @@ export type MuteInput = {
 export type SuspendedRelation = 'FOLLOWERS' | 'FOLLOWING' | 'REQUESTS';
 
 export type SuspendedAccount = {
+  readonly id: string;
   readonly handle: string;
   readonly followsViewer: boolean;
   readonly requestedViewer: boolean;
@@ -24,7 +25,7 @@ export type SuspendedAccount = {
   readonly viewerBlocks: boolean;
   readonly viewerMutes: boolean;
 };
-export const suspendedAccountFragment = "fragment SuspendedAccount on SuspendedAccount{handle followsViewer requestedViewer viewerFollows viewerRequested viewerBlocks viewerMutes}";
+export const suspendedAccountFragment = "fragment SuspendedAccount on SuspendedAccount{id handle followsViewer requestedViewer viewerFollows viewerRequested viewerBlocks viewerMutes}";
 
 export type BlockedUsersQuery = {
   readonly page: {

@@ -84,10 +84,10 @@ export function SuspendedProfile({ handle, children }: { readonly handle: string
 function SuspendedRow({ initial }: { readonly initial: SuspendedAccount }) {
   const [account, setAccount] = useState(initial);
   const row = useRef<HTMLDivElement>(null);
-  const { handle } = account;
+  const { id, handle } = account;
   const run = async (action: keyof typeof suspendedActions) => {
-    changeViewer((await mutate(suspendedActions[action], { handle })).viewer);
-    const updated = await execute(suspendedAccountQuery, { handle });
+    changeViewer((await mutate(suspendedActions[action], { handle: id })).viewer);
+    const updated = await execute(suspendedAccountQuery, { handle: id });
     // The button that had the focus may disappear.
     row.current?.focus();
     if (updated.account) setAccount(updated.account);
@@ -107,7 +107,7 @@ function SuspendedRow({ initial }: { readonly initial: SuspendedAccount }) {
       {(account.viewerFollows || account.viewerRequested) && button(t('follows.unfollow'), 'unfollow')}
       {account.viewerMutes ? button(t('mutes.unmute'), 'unmute') : button(t('mutes.mute'), 'mute')}
       {account.viewerBlocks ? button(t('blocks.unblock'), 'unblock') : button(t('blocks.block'), 'block')}
-      <button type="button" class="button small" onClick={() => openReportDialog({ handle }, t('reports.user', { handle }))}>
+      <button type="button" class="button small" onClick={() => openReportDialog({ handle, userId: id }, t('reports.user', { handle }))}>
         {t('reports.report')}
       </button>
     </div>

@@ -3,7 +3,7 @@ import { t } from '../../../base/texts.ts';
 import { showToast } from '../../../ui/toast.tsx';
 import { Icon } from '../../../ui/icon.tsx';
 import { mutate } from '../../model/mutate.ts';
-import { cachedUser } from '../../model/users.ts';
+import { cachedUser, idOfShown } from '../../model/users.ts';
 import { clearViewCache } from '../../navigation/view-cache.ts';
 import { setFollowOptionsMutation } from './operations.generated.ts';
 
@@ -14,7 +14,7 @@ const confirmations = {
 
 export async function setFollowOption(handle: string, option: keyof typeof confirmations, isOn: boolean): Promise<void> {
   try {
-    const { user } = await mutate(setFollowOptionsMutation, { handle, [option]: isOn });
+    const { user } = await mutate(setFollowOptionsMutation, { handle: idOfShown(handle), [option]: isOn });
     const cached = cachedUser(handle);
     if (user) cached.value = { ...cached.peek()!, ...user };
     clearViewCache();

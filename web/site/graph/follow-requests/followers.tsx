@@ -2,7 +2,7 @@ import type { ApiError } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { showToast } from '../../../ui/toast.tsx';
 import { mutate } from '../../model/mutate.ts';
-import { storeUser, cachedUser } from '../../model/users.ts';
+import { storeUser, cachedUser, idOfShown } from '../../model/users.ts';
 import { changeViewer, viewer } from '../../model/viewer.ts';
 import { Menu } from '../../../ui/menu.tsx';
 import { removeFollowerMutation } from './operations.generated.ts';
@@ -31,7 +31,7 @@ export type FollowerMutation = typeof removeFollowerMutation;
 
 export async function changeFollower(document: FollowerMutation, handle: string): Promise<boolean> {
   try {
-    const changed = await mutate(document, { handle });
+    const changed = await mutate(document, { handle: idOfShown(handle) });
     if (changed.user) storeUser(changed.user);
     changeViewer(changed.viewer);
     return true;

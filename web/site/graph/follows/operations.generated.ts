@@ -19,3 +19,8 @@ export const followingQuery = (
   readonly first?: number | null;
   readonly after?: string | null;
 }>;
+
+export type CurrentHandleQuery = { readonly user: { readonly handle: string } | null };
+export const currentHandleQuery = (
+  "query($handle:String!){user(handle:$handle){handle}}"
+) as Operation<CurrentHandleQuery, { readonly handle: string }>;

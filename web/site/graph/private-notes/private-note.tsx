@@ -6,12 +6,13 @@ import { Query, type Reload } from '../../components/query.tsx';
 import { mutate } from '../../model/mutate.ts';
 import { privateNoteQuery, setPrivateNoteMutation } from './operations.generated.ts';
 import { formLimits } from '../../../ui/form-limits.ts';
+import { idOfShown } from '../../model/users.ts';
 import './private-note.css';
 
 /** The viewer's note on another user's profile. */
 export function PrivateNote({ handle }: { readonly handle: string }) {
   return (
-    <Query key={handle} query={privateNoteQuery} variables={{ handle }}>
+    <Query key={handle} query={privateNoteQuery} variables={{ handle: idOfShown(handle) }}>
       {({ user }, reload) => user && <EditableNote handle={handle} note={user.privateNote ?? ''} onSaved={reload} />}
     </Query>
   );
@@ -20,7 +21,7 @@ export function PrivateNote({ handle }: { readonly handle: string }) {
 function EditableNote({ handle, note, onSaved }: { readonly handle: string; readonly note: string; readonly onSaved: Reload }) {
   const [isEditing, setEditing] = useState(false);
   const save = async ({ text = '' }: FormValues) => {
-    await mutate(setPrivateNoteMutation, { handle, text });
+    await mutate(setPrivateNoteMutation, { handle: idOfShown(handle), text });
     await onSaved();
     setEditing(false);
   };

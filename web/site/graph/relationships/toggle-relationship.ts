@@ -20,7 +20,7 @@ export async function toggleRelationship(relation: keyof typeof relations, handl
   const isOn = !before[flag];
   cached.value = { ...before, [flag]: isOn, ...(relation === 'block' && isOn && { viewerFollows: false }) };
   try {
-    const { user } = await mutate(isOn ? on : off, { handle });
+    const { user } = await mutate(isOn ? on : off, { handle: before.id });
     if (user) cached.value = { ...before, ...cached.peek(), ...user };
     if (before.remote && user?.viewerRequested)
       void import('./pending-follow.ts').then(({ watchPendingFollow }) => watchPendingFollow(handle));

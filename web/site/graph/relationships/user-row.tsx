@@ -6,7 +6,7 @@ import { toggleRelationship } from './toggle-relationship.ts';
 import { viewer } from '../../model/viewer.ts';
 import { mutedUntil } from '../blocks/expiry.ts';
 import { UserAvatar } from '../../components/user-avatar.tsx';
-import { Excerpt } from '../../components/rich-text.tsx';
+import { Excerpt } from '../../components/formatted-text.tsx';
 import { navigate } from '../../navigation/router.ts';
 import { DisplayName } from '../../components/emoji-text.tsx';
 import { UserHandle } from '../../components/user-handle.tsx';

@@ -15,9 +15,9 @@ import { DeletionWarning } from './deletion-warning.tsx';
 export function DeleteAccount() {
   const [isConfirming, setConfirming] = useState(false);
   const leave = async ({ password }: FormValues) => {
-    const { handle } = viewer.peek()!;
+    const { id } = viewer.peek()!;
     if (!(await withReauthentication(() => deleteAccount(password).then(() => true)))) return;
-    discardAllDrafts(handle);
+    discardAllDrafts(id);
     navigate('/', { replace: true });
     showToast(t('deleteAccount.done'));
   };

@@ -14,13 +14,13 @@ import { asksBeforeDiscarding } from '../../../base/unsaved.ts';
 /** Asks first if logging out would discard drafts. */
 export function LogOut({ everywhere = false }: { readonly everywhere?: boolean }) {
   const [isConfirming, setConfirming] = useState(false);
-  const handle = viewer.peek()?.handle ?? '';
+  const userId = viewer.peek()?.id ?? '';
   const leave = async (): Promise<void> => {
     if (asksBeforeDiscarding(() => void leave())) return;
     try {
       if (everywhere) await logOutEverywhere();
       else logOut();
-      discardAllDrafts(handle);
+      discardAllDrafts(userId);
       navigate('/');
       offerProviderLogout();
       if (everywhere) showToast(t('sessions.loggedOutEverywhere'));
@@ -30,7 +30,7 @@ export function LogOut({ everywhere = false }: { readonly everywhere?: boolean }
   };
   return (
     <div>
-      <button class="button small" type="button" onClick={() => (hasUnsentDrafts(handle) ? setConfirming(true) : void leave())}>
+      <button class="button small" type="button" onClick={() => (hasUnsentDrafts(userId) ? setConfirming(true) : void leave())}>
         <Icon name="leave" /> {everywhere ? t('sessions.logOutEverywhere') : t('sessions.logOut')}
       </button>
       {isConfirming && (

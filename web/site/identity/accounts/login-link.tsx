@@ -8,7 +8,7 @@ import { mutateOnce } from '../../model/mutate.ts';
 
 /** The link is redeemed only by the button, because messaging apps open links to generate previews. */
 export function LoginLink() {
-  const [, handle = '', secret = ''] = /^#(\w{1,30})\.([\w-]+)$/.exec(location.hash) ?? [];
+  const [, handle = '', secret = ''] = /^#([\w.]{1,30})\.([\w-]+)$/.exec(location.hash) ?? [];
   const logIn = async () => {
     const session = await mutateOnce(loginByLinkMutation, { input: { handle, secret } });
     navigate('/', { replace: true });

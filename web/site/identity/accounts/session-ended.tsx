@@ -10,6 +10,8 @@ import { PasswordlessLogin } from './lazy.tsx';
 import { UserAvatar } from '../../components/user-avatar.tsx';
 // Deletes the images of discarded drafts. Without a session, nothing else has loaded this module.
 import '../../instance/media/draft-images.ts';
+// Converts the drafts of earlier versions.
+import '../../model/draft-authors.ts';
 import './session-ended.css';
 
 /** Lets the user log in again without leaving the page or losing drafts. */
@@ -17,7 +19,7 @@ export function SessionEnded() {
   const former = formerViewer.value;
   if (!former) return null;
   const leave = () => {
-    discardAllDrafts(former.handle);
+    discardAllDrafts(former.id);
     forgetViewer();
   };
   const logInAgain = ({ password = '' }: FormValues) => logIn(former.handle, password);
@@ -38,7 +40,7 @@ export function SessionEnded() {
       <a class="button small session-action" href={siteUrl('/forgot')}>
         {t('password.forgot')}
       </a>
-      {hasUnsentDrafts(former.handle) && (
+      {hasUnsentDrafts(former.id) && (
         <button class="button small session-action" type="button" onClick={leave}>
           {t('sessions.stayLoggedOut')}
         </button>

@@ -41,7 +41,7 @@ export function AddressForm({ onSent }: { readonly onSent: () => void }) {
 export async function requestEmailChange(address: string): Promise<boolean> {
   const sent = await withReauthentication(() => mutateOnce(changeEmailMutation, { input: { address, language } }));
   if (sent === undefined) return false;
-  awaitingConfirmation.value = viewer.peek()?.handle ?? '';
+  awaitingConfirmation.value = viewer.peek()?.id ?? '';
   showToast(t('email.linkSent', { address }));
   return true;
 }

@@ -10,22 +10,22 @@ const Card = lazy(async () => (await import('./prompt-card.tsx')).PromptCard, { 
 
 const newForMs = 14 * 24 * 3_600_000;
 
-/** The handle of a user who needs no prompt on this device, which saves a query on the home page. */
+/** The id of a user who needs no prompt on this device, which saves a query on the home page. */
 const dismissedFor = storedSignal('address-prompted', '');
 
 /** Asks new users for an email address, and reminds them until it is confirmed. `onSettled` is called once its height is final. */
 export function AddressPrompt({ onSettled }: { readonly onSettled: () => void }) {
   const [status, setStatus] = useState<EmailStatusQuery>();
-  const { handle = '', createdAt = '' } = viewer.value ?? {};
+  const { id = '', createdAt = '' } = viewer.value ?? {};
   const isNew = Date.now() - Date.parse(createdAt) < newForMs;
-  const isOpen = handle !== '' && (awaitingConfirmation.value === handle || (isNew && dismissedFor.value !== handle));
+  const isOpen = id !== '' && (awaitingConfirmation.value === id || (isNew && dismissedFor.value !== id));
   const dismiss = () => {
-    dismissedFor.value = handle;
-    if (awaitingConfirmation.peek() === handle) awaitingConfirmation.value = '';
+    dismissedFor.value = id;
+    if (awaitingConfirmation.peek() === id) awaitingConfirmation.value = '';
   };
   const show = async (addresses: EmailStatusQuery) => {
     if (!addresses.sendsMail || addresses.email) return dismiss();
-    if (addresses.unconfirmedEmail) awaitingConfirmation.value = handle;
+    if (addresses.unconfirmedEmail) awaitingConfirmation.value = id;
     await Card.preload();
     setStatus(addresses);
   };

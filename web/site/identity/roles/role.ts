@@ -6,8 +6,9 @@ import { navigate } from '../../navigation/router.ts';
 
 export const role = signal<Role | null>(null);
 
-export function casePath(handle: string, postId?: string): string {
-  return `/moderation/case?${new URLSearchParams({ handle, ...(postId && { post: postId }) }).toString()}`;
+/** `user` is an id or a handle. */
+export function casePath(user: string, postId?: string): string {
+  return `/moderation/case?${new URLSearchParams({ handle: user, ...(postId && { post: postId }) }).toString()}`;
 }
 
 /** `action` is selected when the case opens. */
@@ -16,6 +17,6 @@ export function channelCasePath(channel: string, action?: 'DELETE'): string {
 }
 
 /** The items that moderators see in the menu of a post or profile. */
-export function moderatorItems(handle: string, postId?: string): MenuItem[] {
-  return role.value ? [{ icon: 'warning', text: t('moderation.moderate'), run: () => navigate(casePath(handle, postId)) }] : [];
+export function moderatorItems(userId: string, postId?: string): MenuItem[] {
+  return role.value ? [{ icon: 'warning', text: t('moderation.moderate'), run: () => navigate(casePath(userId, postId)) }] : [];
 }

@@ -16,6 +16,7 @@ import { describeSiteMutation, setPostLengthMutation, aboutQuery, type About } f
 import { mutateOnce } from '../../model/mutate.ts';
 import { formLimits } from '../../../ui/form-limits.ts';
 import { NumberField } from '../../../ui/number-field.tsx';
+import { HandleChangesSetting } from './handle-changes.tsx';
 
 export function EditSite() {
   return (
@@ -114,6 +115,7 @@ function Editor({ about }: { readonly about: About }) {
       )}
       <ChannelCreatorsSetting />
       <LinkPreviewsSetting />
+      <HandleChangesSetting />
     </div>
   );
 }

@@ -16,7 +16,7 @@ import { openReportDialog } from '../../model/report-target.ts';
 import { RichText } from '../../components/rich-text.tsx';
 import { ChangeLine, isChangeLine } from '../groups/change-line.tsx';
 import type { Chat } from './chat.ts';
-import { isGroup, formatNames, handlesOf } from './members.tsx';
+import { isGroup, formatNames, idsOf } from './members.tsx';
 import { discardUnsent, sendAgain, unsent, type Unsent } from './unsent.ts';
 import {
   unlikeMessageMutation,
@@ -114,7 +114,7 @@ export function Bubbles({ chat, details }: { readonly chat: Chat; readonly detai
                 key={pending.commandId}
                 pending={pending}
                 onRefused={chat.reload}
-                onRetry={() => sendAgain(pending, handlesOf(details))}
+                onRetry={() => sendAgain(pending, idsOf(details))}
               />
             ),
         )}

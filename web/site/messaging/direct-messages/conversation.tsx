@@ -14,7 +14,7 @@ import { Empty } from '../../components/empty.tsx';
 import { GroupDialog, groupMenuItems, type GroupAction } from '../groups/actions.tsx';
 import { Bubbles } from './bubbles.tsx';
 import { createChat, type Chat, type ConversationTarget } from './chat.ts';
-import { UnavailableAvatar, PrivacyNote, handlesOf, isGroup, titleOf } from './members.tsx';
+import { UnavailableAvatar, PrivacyNote, idsOf, isGroup, titleOf } from './members.tsx';
 import { ConversationStatus, showError } from './status.tsx';
 import { sendDraft } from './unsent.ts';
 import { MessageComposer } from './message-composer.tsx';
@@ -62,8 +62,9 @@ function ConversationView({ chat, details }: { readonly chat: Chat; readonly det
   const onSend = () => {
     sendDraft({
       conversationId: details.id,
-      to: details.group ? undefined : chat.target.with,
-      shownMembers: handlesOf(details),
+      // The URL may name the recipients by handles, which can pass to other accounts.
+      to: details.group || !chat.target.with ? undefined : details.unavailableCount > 0 ? chat.target.with : idsOf(details),
+      shownMembers: idsOf(details),
       after: newest ?? '',
     });
     toEnd();

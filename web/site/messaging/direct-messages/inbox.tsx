@@ -4,7 +4,7 @@ import { t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { Time } from '../../../ui/time.tsx';
 import { createPaged } from '../../model/pagination.ts';
-import { storeUser } from '../../model/users.ts';
+import { storeUser, idOfShown } from '../../model/users.ts';
 import { isViewer } from '../../model/viewer.ts';
 import { PageHeader } from '../../components/page-header.tsx';
 import { PagedList } from '../../components/paged-list.tsx';
@@ -61,7 +61,7 @@ export function Inbox() {
           title={t('messages.new')}
           hint={t('messages.recipientsHint', { max: othersMax })}
           submit={t('common.continue')}
-          onSubmit={(handles) => navigate(conversationPath(handles))}
+          onSubmit={(handles) => navigate(conversationPath(handles.map(idOfShown)))}
           onClose={() => setChoosing(false)}
         />
       )}

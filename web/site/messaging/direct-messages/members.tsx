@@ -34,6 +34,8 @@ export function titleOf({ group, others, unavailableCount }: Members): string {
   return count === 0 ? t('groups.empty') : t('groups.with', { names: isolate(names) });
 }
 
+export const idsOf = ({ others }: Members): string[] => others.map(({ id }) => id);
+
 export const handlesOf = ({ others }: Members): string[] => others.map(({ handle }) => handle);
 
 export function UnavailableAvatar({ size = 'm' }: { readonly size?: 's' | 'm' }) {

@@ -5,7 +5,7 @@ import { noUnreadConversations, unreadConversations } from '../../model/unread.t
 import { anyMessageChangeSubscription } from './unread.generated.ts';
 import { unreadConversationsQuery } from '../../model/operations.generated.ts';
 
-export const conversationPath = (handles: readonly string[]) => `/messages/with?people=${handles.join()}`;
+export const conversationPath = (userIds: readonly string[]) => `/messages/with?people=${userIds.join()}`;
 
 effect(() => {
   const requestToken = token.value;

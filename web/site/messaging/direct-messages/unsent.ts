@@ -6,14 +6,17 @@ import { newCommandId, mutateOnce } from '../../model/mutate.ts';
 import { draftOf, isDraftEmpty, saveDraft } from '../../model/drafts.ts';
 import { hasUnsentDrafts, discardDraft } from '../../model/outbox.ts';
 import { upload, uploadAgain, uploadOf } from '../../instance/media/uploads.ts';
-import { viewer } from '../../model/viewer.ts';
+import { lastViewer, viewer } from '../../model/viewer.ts';
 import { sendMessageMutation, type Message } from './operations.generated.ts';
+// Converts the drafts of earlier versions.
+import '../../model/draft-authors.ts';
 
 // An unsent message is stored as a draft under its `commandId`. It therefore survives a reload with its images, is delivered once, and is
 // discarded on logout.
 
 export interface Unsent {
   readonly commandId: string;
+  /** The user's id. */
   readonly author: string;
   readonly conversationId: string;
   /** The recipients, if the conversation may not exist yet. */
@@ -29,7 +32,7 @@ const retryMs = 3_000;
 const all = storedSignal<readonly Unsent[]>('unsent messages', []);
 
 export const unsent = computed(() =>
-  all.value.filter(({ author, commandId }) => author === viewer.value?.handle && !isDraftEmpty(draftOf(commandId))),
+  all.value.filter(({ author, commandId }) => author === viewer.value?.id && !isDraftEmpty(draftOf(commandId))),
 );
 
 /** The last message that the server accepted. */
@@ -41,7 +44,7 @@ export function sendDraft(where: Pick<Unsent, 'conversationId' | 'to' | 'shownMe
   batch(() => {
     saveDraft(commandId, draftOf(where.conversationId));
     discardDraft(where.conversationId);
-    all.value = [...all.peek(), { ...where, commandId, author: viewer.peek()!.handle }];
+    all.value = [...all.peek(), { ...where, commandId, author: viewer.peek()!.id }];
   });
   void deliverAll();
 }
@@ -97,6 +100,12 @@ async function deliver(pending: Unsent): Promise<void> {
     discardUnsent(pending);
   });
 }
+
+// Earlier versions stored the author's handle instead of their id.
+lastViewer.subscribe((user) => {
+  if (all.peek().some(({ author }) => author === user?.handle))
+    all.value = all.peek().map((pending) => (pending.author === user!.handle ? { ...pending, author: user!.id } : pending));
+});
 
 // Logging out must also remove the stored recipients.
 viewer.subscribe((me) => {

@@ -11,6 +11,7 @@ import { Recipients, othersMax } from '../direct-messages/recipients.tsx';
 import { addGroupMembersMutation, leaveGroupMutation, renameGroupMutation, removeGroupMemberMutation } from './operations.generated.ts';
 import { UserHandle } from '../../components/user-handle.tsx';
 import { formLimits } from '../../../ui/form-limits.ts';
+import { idOfShown } from '../../model/users.ts';
 
 export type GroupAction = 'rename' | 'add' | 'remove' | 'leave';
 
@@ -54,7 +55,7 @@ export function GroupDialog({ action, details, onChanged, onClose }: GroupDialog
         hint={t('groups.addHint', { max: othersMax + 1 })}
         submit={t('common.add')}
         members={handlesOf(details)}
-        onSubmit={(handles) => mutate(addGroupMembersMutation, { id, handles }).then(finish)}
+        onSubmit={(handles) => mutate(addGroupMembersMutation, { id, handles: handles.map(idOfShown) }).then(finish)}
         onClose={onClose}
       />
     );
@@ -67,9 +68,9 @@ export function GroupDialog({ action, details, onChanged, onClose }: GroupDialog
           onSubmit={({ handle = '' }) => mutate(removeGroupMemberMutation, { id, handle }).then(finish)}
         >
           <div role="radiogroup" aria-label={t('common.people')}>
-            {details.others.map(({ handle, name }) => (
+            {details.others.map(({ id: userId, handle, name }) => (
               <label key={handle} class="check">
-                <input type="radio" name="handle" value={handle} required />
+                <input type="radio" name="handle" value={userId} required />
                 <span>
                   <bdi>{name}</bdi>{' '}
                   <small>

@@ -8,7 +8,7 @@ import { Form, type FormValues } from '../../../ui/form.tsx';
 import { fullTime, Time } from '../../../ui/time.tsx';
 import { showToast } from '../../../ui/toast.tsx';
 import { mutate } from '../../model/mutate.ts';
-import { discardAllDrafts } from '../../model/outbox.ts';
+import { discardDraftsOfHandle } from '../../model/draft-authors.ts';
 import { forgetViewer } from '../../model/viewer.ts';
 import { PageHeader } from '../../components/page-header.tsx';
 import { navigate } from '../../navigation/router.ts';
@@ -130,7 +130,7 @@ function SuspendedActions({ handle }: { readonly handle: string }) {
   const [isConfirming, setConfirming] = useState(false);
   const deleteAccount = async () => {
     await mutate(deleteSuspendedAccountMutation, { pass: suspensionPass.peek() ?? '' });
-    discardAllDrafts(handle);
+    discardDraftsOfHandle(handle);
     navigate('/', { replace: true });
     showToast(t('deleteAccount.done'));
   };

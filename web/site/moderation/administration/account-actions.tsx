@@ -10,25 +10,27 @@ import type { Reload } from '../../components/query.tsx';
 import { Handle } from '../evidence/text.tsx';
 import type { ModeratedUser } from '../evidence/fragments.generated.ts';
 import { setModeratorMutation, giveResetLinkMutation } from './operations.generated.ts';
+import { RenameDialog } from './handles.tsx';
 
-export function AccountActions({
-  person,
-  isOperator,
-  reload,
-}: {
+interface AccountActionsProps {
+  readonly userId: string;
   readonly person: ModeratedUser;
   readonly isOperator: boolean;
   readonly reload: Reload;
-}) {
+  readonly onRenamed: (handle: string) => void;
+}
+
+export function AccountActions({ userId, person, isOperator, reload, onRenamed }: AccountActionsProps) {
   const { handle, role, suspended } = person;
   const [link, setLink] = useState<string>();
+  const [isRenaming, setRenaming] = useState(false);
   const createLink = async () => {
-    const created = await withReauthentication(() => mutateOnce(giveResetLinkMutation, { input: { handle } }));
+    const created = await withReauthentication(() => mutateOnce(giveResetLinkMutation, { input: { handle: userId } }));
     setLink(created?.url ?? undefined);
     await reload();
   };
   const setRole = () =>
-    mutate(setModeratorMutation, { handle, moderator: role === null }).then(reload, (error: Error) => showToast(error.message));
+    mutate(setModeratorMutation, { handle: userId, moderator: role === null }).then(reload, (error: Error) => showToast(error.message));
   return (
     <div class="mod-row mod-foot">
       {role === null && !suspended && (
@@ -41,6 +43,12 @@ export function AccountActions({
           {role ? t('moderation.revokeRole') : t('moderation.grantRole')}
         </button>
       )}
+      {isOperator && (
+        <button class="button" type="button" onClick={() => setRenaming(true)}>
+          {t('handles.change')}
+        </button>
+      )}
+      {isRenaming && <RenameDialog user={userId} current={handle} onRenamed={onRenamed} onClose={() => setRenaming(false)} />}
       {link !== undefined && (
         <Dialog title={t('moderation.resetLink')} onClose={() => setLink(undefined)}>
           <Form

@@ -6,6 +6,8 @@ import { type UserError, userErrorFragment } from '../../model/operations.genera
 
 export type GiveResetLinkInput = { readonly handle: string; readonly password?: string | null };
 
+export type HandleChanger = 'MEMBER' | 'OPERATOR' | 'SERVER_KEY';
+
 export type MemberRole = 'MODERATOR' | 'NONE' | 'OPERATOR';
 
 export type MemberState = 'ACTIVE' | 'LIMITED' | 'SUSPENDED';
@@ -15,6 +17,15 @@ export type SetModeratorInput = {
   readonly handle: string;
   readonly moderator: boolean;
 };
+
+export type HandleChange = {
+  readonly at: string;
+  readonly from: string | null;
+  readonly to: string | null;
+  readonly madeBy: HandleChanger;
+  readonly operator: string | null;
+};
+export const handleChangeFragment = "fragment HandleChange on HandleChange{at from to madeBy operator}";
 
 export type SearchMembersQuery = {
   readonly parent: {

@@ -4,7 +4,7 @@ import { execute } from '../../../base/api.ts';
 import { rich, t } from '../../../base/texts.ts';
 import { Form } from '../../../ui/form.tsx';
 import { mutate } from '../../model/mutate.ts';
-import { isViewer } from '../../model/viewer.ts';
+import { isViewer, viewer } from '../../model/viewer.ts';
 import { PageHeader } from '../../components/page-header.tsx';
 import { Empty } from '../../components/empty.tsx';
 import { Query, type Reload } from '../../components/query.tsx';
@@ -19,23 +19,28 @@ import { isRemoteHandle } from '../../../../src/text/addresses.ts';
 import { ProfileEvidence, ProfileImages } from '../evidence/profile.tsx';
 import { Reports } from '../reports/list.tsx';
 import { RemovalActions } from '../../content/removals/actions.tsx';
+import { HandleHistory } from '../administration/handles.tsx';
+import { navigate } from '../../navigation/router.ts';
+import { casePath } from '../../identity/roles/role.ts';
 
 interface CaseTarget {
+  /** The user's handle or id. */
   readonly handle: string;
   readonly postId: string | null;
 }
 
 /** A case about a post or user: the evidence, the decision form and the user's history. */
 export function CasePage({ handle, postId }: CaseTarget) {
-  const missing = isViewer(handle) ? t('moderation.ownAccount') : t('profile.userNotFound');
+  const missing = isViewer(handle) || handle === viewer.value?.id ? t('moderation.ownAccount') : t('profile.userNotFound');
   return (
     <>
       <PageHeader title={t('moderation.title')} hasBack />
       <Query query={caseQuery} forbidden={t('moderation.forbidden')} variables={{ handle, postId }}>
-        {({ viewerRole, about, moderation: { case: found } }, reload) =>
-          found === null ? (
-            <Empty title={missing} />
-          ) : (
+        {({ viewerRole, about, user, moderation: { case: found } }, reload) => {
+          if (found === null) return <Empty title={missing} />;
+          // Actions name the user by id, because the handle can pass to another account. A suspended user has no `User`.
+          const userId = user?.id ?? handle;
+          return (
             <div class="mod-page">
               <Reported {...found} reload={reload} />
               <OtherViewers handle={handle} postId={postId} />
@@ -46,16 +51,23 @@ export function CasePage({ handle, postId }: CaseTarget) {
               {found.person.role && viewerRole !== 'OPERATOR' ? (
                 <p class="mod-hint">{t('moderation.staffAccount')}</p>
               ) : (
-                <DecisionForm found={found} rules={about.rules} reload={reload} />
+                <DecisionForm userId={userId} found={found} rules={about.rules} reload={reload} />
               )}
               <Reports title={t('moderation.otherReports')} reports={found.otherReports} />
-              <History postId={found.post?.postId ?? null} person={found.person} reload={reload} />
-              {!found.person.deleted && !isRemoteHandle(handle) && (
-                <AccountActions person={found.person} isOperator={viewerRole === 'OPERATOR'} reload={reload} />
+              <History userId={userId} postId={found.post?.postId ?? null} person={found.person} reload={reload} />
+              <HandleHistory changes={found.person.handleChanges} />
+              {!found.person.deleted && !isRemoteHandle(found.person.handle) && (
+                <AccountActions
+                  userId={userId}
+                  person={found.person}
+                  isOperator={viewerRole === 'OPERATOR'}
+                  reload={reload}
+                  onRenamed={(renamed) => navigate(casePath(user?.id ?? renamed, postId ?? undefined), { replace: true })}
+                />
               )}
             </div>
-          )
-        }
+          );
+        }}
       </Query>
     </>
   );
@@ -123,10 +135,11 @@ function OtherViewers(target: CaseTarget) {
 }
 
 function History({
-  person: { handle, history, deleted },
+  userId,
+  person: { history, deleted },
   postId,
   reload,
-}: Pick<CaseTarget, 'postId'> & { readonly person: Case['person']; readonly reload: Reload }) {
+}: Pick<CaseTarget, 'postId'> & { readonly userId: string; readonly person: Case['person']; readonly reload: Reload }) {
   return (
     <>
       <h2>{t('moderation.history')}</h2>
@@ -140,7 +153,7 @@ function History({
         <Form
           submit={t('moderation.addNote')}
           kind=""
-          onSubmit={({ words = '' }) => mutate(makeNoteMutation, { handle, words }).then(reload)}
+          onSubmit={({ words = '' }) => mutate(makeNoteMutation, { handle: userId, words }).then(reload)}
         >
           <MessageField label={t('common.note')} hint={t('moderation.noteHint')} required />
         </Form>

@@ -3,6 +3,7 @@ import type { Operation } from '../../../base/operation.ts';
 import { appealFragment, type Appeal } from '../decisions/operations.generated.ts';
 import { entryFragment, type Entry } from '../record/operations.generated.ts';
 import { evidenceFragment, moderatedUserFragment, reportedProfileFragment, type Evidence, type ModeratedUser, type ReportedProfile } from '../evidence/fragments.generated.ts';
+import { handleChangeFragment, type HandleChange } from '../administration/operations.generated.ts';
 import { queuedChannelFragment, type QueuedChannel } from '../channel-cases/operations.generated.ts';
 import { removalFragment } from '../../content/removals/operations.generated.ts';
 import { type UserError, userErrorFragment } from '../../model/operations.generated.ts';
@@ -29,6 +30,7 @@ export type Case = {
     readonly viewerMayChangeSuspension: boolean;
     readonly lastDecision: string | null;
     readonly history: ReadonlyArray<Entry>;
+    readonly handleChanges: ReadonlyArray<HandleChange>;
   };
   readonly post: Evidence | null;
   readonly reports: ReadonlyArray<{
@@ -48,7 +50,7 @@ export type Case = {
   readonly quoted: Evidence | null;
   readonly profiles: ReadonlyArray<ReportedProfile>;
 };
-export const caseFragment = "fragment Case on Case{person{...ModeratedUser header{url}viewerMayChangeSuspension lastDecision history{...Entry}}post{...Evidence}reports{id at by reason}otherReports{id at by reason}appeals{...Appeal}above{...Evidence}quoted{...Evidence}profiles{...ReportedProfile}}";
+export const caseFragment = "fragment Case on Case{person{...ModeratedUser header{url}viewerMayChangeSuspension lastDecision history{...Entry}handleChanges{...HandleChange}}post{...Evidence}reports{id at by reason}otherReports{id at by reason}appeals{...Appeal}above{...Evidence}quoted{...Evidence}profiles{...ReportedProfile}}";
 
 export type QueueQuery = {
   readonly moderation: {
@@ -71,10 +73,11 @@ export const queueQuery = (
 export type CaseQuery = {
   readonly viewerRole: Role | null;
   readonly about: { readonly rules: ReadonlyArray<string> };
+  readonly user: { readonly id: string } | null;
   readonly moderation: { readonly case: Case | null };
 };
 export const caseQuery = (
-  "query($handle:String!$postId:ID){viewerRole about{rules}moderation{case(handle:$handle postId:$postId){...Case}}}" + caseFragment + moderatedUserFragment + entryFragment + evidenceFragment + appealFragment + reportedProfileFragment + removalFragment
+  "query($handle:String!$postId:ID){viewerRole about{rules}user(handle:$handle){id}moderation{case(handle:$handle postId:$postId){...Case}}}" + caseFragment + moderatedUserFragment + entryFragment + handleChangeFragment + evidenceFragment + appealFragment + reportedProfileFragment + removalFragment
 ) as Operation<CaseQuery, { readonly handle: string; readonly postId?: string | null }>;
 
 export type LookAtCaseMutation = { readonly lookAtCase: ReadonlyArray<string> };

@@ -37,10 +37,12 @@ const days = new Intl.NumberFormat(locale, { style: 'unit', unit: 'day', unitDis
 
 /** The decision form. Its submit button lists the selected actions. */
 export function DecisionForm({
+  userId,
   found,
   rules,
   reload,
 }: {
+  readonly userId: string;
   readonly found: Case;
   readonly rules: readonly string[];
   readonly reload: Reload;
@@ -56,7 +58,7 @@ export function DecisionForm({
 
   const decide = async ({ rule, words, hours }: FormValues) => {
     if (measures.length === 0 && reports.length === 0) throw new ApiError(t('decisions.chooseAction'), 'BAD_USER_INPUT');
-    const target = { handle: person.handle, postId: post?.postId, seen: person.lastDecision };
+    const target = { handle: userId, postId: post?.postId, seen: person.lastDecision };
     try {
       await mutate(decideMutation, {
         ...target,

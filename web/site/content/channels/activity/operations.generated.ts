@@ -11,6 +11,7 @@ export type JoinedChannel = ListedChannel & {
   readonly viewerActivity: {
     readonly unreadCount: number;
     readonly latestPost: {
+      readonly id: string;
       readonly createdAt: string;
       readonly text: string;
       readonly contentWarning: string | null;
@@ -25,7 +26,7 @@ export type JoinedChannel = ListedChannel & {
     } | null;
   } | null;
 };
-export const joinedChannelFragment = "fragment JoinedChannel on Channel{...ListedChannel viewerOptions{hideFromHome}viewerActivity{unreadCount latestPost{createdAt text contentWarning sensitive viewerFilters{title action contexts}media{description}author{name}}}}";
+export const joinedChannelFragment = "fragment JoinedChannel on Channel{...ListedChannel viewerOptions{hideFromHome}viewerActivity{unreadCount latestPost{id createdAt text contentWarning sensitive viewerFilters{title action contexts}media{description}author{name}}}}";
 
 export type JoinedChannelsQuery = {
   readonly page: {

@@ -16,12 +16,12 @@ export type ChannelRolesQuery = {
     readonly viewerRole: ChannelRole;
     readonly rolesOf: ReadonlyArray<{
       readonly role: ChannelRole;
-      readonly user: { readonly handle: string; readonly name: string };
+      readonly user: { readonly id: string; readonly handle: string; readonly name: string };
     }>;
   } | null;
 };
 export const channelRolesQuery = (
-  "query($id:ID!$users:[String!]!){channel(id:$id){viewerRole rolesOf(users:$users){role user{handle name}}}}"
+  "query($id:ID!$users:[String!]!){channel(id:$id){viewerRole rolesOf(users:$users){role user{id handle name}}}}"
 ) as Operation<ChannelRolesQuery, { readonly id: string; readonly users: ReadonlyArray<string> }>;
 
 export type InviteMentionedMutation = {

@@ -33,12 +33,12 @@ interface OutsiderProps extends UserRole {
   readonly onInvited: () => void;
 }
 
-function Outsider({ user: { handle, name }, role, channel, isManager, onInvited }: OutsiderProps) {
+function Outsider({ user: { id, handle, name }, role, channel, isManager, onInvited }: OutsiderProps) {
   const [error, setError] = useState<string>();
   const isRemote = handle.includes('@');
   const invite = () => {
     setError(undefined);
-    mutate(inviteMentionedMutation, { id: channel.id, user: handle, role: 'INVITED' }).then(onInvited, ({ message }: ApiError) =>
+    mutate(inviteMentionedMutation, { id: channel.id, user: id, role: 'INVITED' }).then(onInvited, ({ message }: ApiError) =>
       setError(message),
     );
   };

@@ -41,7 +41,7 @@ export async function findCompletions({ sign, typed }: CompletionToken, scope: M
 async function users(text: string, { parentId = '', channelId }: MentionScope, signal: AbortSignal): Promise<Completion[]> {
   const first = channelId ? channelCandidatesMax : completionsMax + 1;
   const { post, search } = await execute(completeMentionQuery, { text, parentId, first }, signal);
-  const matches = ({ handle, name }: User) => fold(` ${handle} ${handle.replaceAll('_', ' ')} ${name}`).includes(` ${fold(text)}`);
+  const matches = ({ handle, name }: User) => fold(` ${handle} ${handle.replaceAll(/[_.]/g, ' ')} ${name}`).includes(` ${fold(text)}`);
   const all = [
     ...(post ? [post.author, ...post.othersInTalk].filter(matches) : []),
     ...search.edges.map(({ node }) => expectType(node, 'User')),

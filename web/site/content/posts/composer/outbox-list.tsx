@@ -8,6 +8,7 @@ import { UserAvatar } from '../../../components/user-avatar.tsx';
 import { ChannelLabel } from '../../channels/label.tsx';
 import { editFailedPost } from './open.ts';
 import { useStrandedDrafts } from './stranded-drafts.ts';
+import { viewer } from '../../../model/viewer.ts';
 
 /** Lists pending posts. With `parentIds`, it lists only replies to those posts, and with `channelId`, only the posts in that channel. */
 export function Outbox({ parentIds, channelId }: { readonly parentIds?: readonly string[]; readonly channelId?: string }) {
@@ -35,7 +36,7 @@ export function StrandedDrafts() {
 }
 
 function PendingPostRow({ pending }: { readonly pending: PendingPost }) {
-  const { commandId, author, input, refusal } = pending;
+  const { commandId, input, refusal } = pending;
   const draft = draftOf(commandId);
   const { text, pictures = [] } = isDraftEmpty(draft) ? { ...pending, ...input } : draft;
   const { channel } = isDraftEmpty(draft) ? pending : draft;
@@ -43,7 +44,7 @@ function PendingPostRow({ pending }: { readonly pending: PendingPost }) {
   const delay = pictures.map(({ key }) => uploadOf(key)).find((upload) => upload.state === 'waiting');
   return (
     <article class={`post waiting${refusal === undefined ? '' : ' rejected'}`}>
-      <UserAvatar handle={author} />
+      <UserAvatar handle={viewer.value?.handle ?? ''} />
       <div>
         {channel && <ChannelLabel channel={channel} isPrivate={channel.isPrivate} />}
         <p class="post-text" dir="auto">

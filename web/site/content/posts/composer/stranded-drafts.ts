@@ -21,7 +21,7 @@ export function useStrandedDrafts(): PendingPost[] {
   }, []);
   return found.flatMap(([key, refusal]) => {
     const { text, inReplyTo = null, channel } = draftOf(key);
-    return refusal && isListed(key) ? { commandId: key, author: viewer.value!.handle, input: { text, inReplyTo }, channel, refusal } : [];
+    return refusal && isListed(key) ? { commandId: key, author: viewer.value!.id, input: { text, inReplyTo }, channel, refusal } : [];
   });
 }
 
