@@ -10,6 +10,7 @@ import {
   getFetchedActor,
   getObject,
   getPostByNumber,
+  getActorByHandle,
   type Served,
 } from '../../network/federation/activities/documents/service.ts';
 import { ActivityRefused } from '../../network/federation/stores/actors/incoming.ts';
@@ -28,11 +29,11 @@ import { getReplyApproval } from '../../network/federation/activities/documents/
 type Params = Readonly<Record<string, string>>;
 type Serve = (services: FederatingServices, params: Params, reader: UserId | null, request: PeerRequest) => MaybePromise<Served>;
 
-const serveActor: Serve = (services, { handle }, _, { headers }) => getFetchedActor(services, handle!, headers['user-agent']?.toString());
+const userAgentOf = ({ headers }: PeerRequest): string | undefined => headers['user-agent']?.toString();
 
-const serveFollowers: Serve = async (services, { handle, page = '1' }, _, request) => {
+const serveFollowers: Serve = async (services, { handle: key, page = '1' }, _, request) => {
   const inbox = await services.federation.authenticator.identifyServer(services, request);
-  return getFollowersOn(services, handle!, hostOf(inbox), Number(page));
+  return getFollowersOn(services, key!, hostOf(inbox), Number(page));
 };
 
 const refusals: Readonly<Record<'hidden' | 'held', Refusal>> = {
@@ -42,8 +43,8 @@ const refusals: Readonly<Record<'hidden' | 'held', Refusal>> = {
 
 /** These routes exist without federation, and serve browsers. The `Accept` header selects the document instead. */
 const sharedRoutes: Readonly<Record<string, Serve>> = {
-  '/users/:handle': serveActor,
-  '/@:handle': serveActor,
+  '/users/:handle': (services, { handle: key }, _, request) => getFetchedActor(services, key!, userAgentOf(request)),
+  '/@:handle': (services, { handle }, _, request) => getActorByHandle(services, handle!, userAgentOf(request)),
   '/objects/:id': (services, { id }, reader) => getObject(services, id!, reader),
   '/@:handle/:number': (services, { number }, reader) => getPostByNumber(services, number!, reader),
 };
@@ -69,7 +70,7 @@ const ownRoutes: Readonly<Record<string, Serve>> = {
   ...Object.fromEntries(
     collectionNames.map((name): [string, Serve] => [
       `/users/:handle/${name}`,
-      (services, { handle }, reader) => getCollection(services, handle!, name, reader),
+      (services, { handle: key }, reader) => getCollection(services, key!, name, reader),
     ]),
   ),
 };

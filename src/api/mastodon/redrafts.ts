@@ -6,13 +6,16 @@ import { handlesIn } from '../../text/addresses.ts';
 import { invalid } from './transport/errors.ts';
 import { isCustomAudience, type RestrictedAudience } from '../../network/model/values/audience.ts';
 import type { PostRow } from '../../network/model/rows/post-row.ts';
+import { toSourceText, type StoredText } from './mentions.ts';
+import { keyOf, type UserRow } from '../../network/model/rows/user-row.ts';
+import { keyOfName } from '../../network/model/values/resolved-names.ts';
+import { resolveNames } from '../../network/content/posts/mentions.ts';
 
 // Apps know nothing of channels. The text that they get for editing or redrafting therefore ends with a line that names the channel, and a
 // post that still has the line returns there. A post without it is refused if it resembles the original.
 
-interface Editable {
+interface Editable extends StoredText {
   readonly id: string;
-  readonly text: string;
   readonly place?: string;
   readonly channel?: PostChannel | undefined;
   readonly restrictedTo?: RestrictedAudience | undefined;
@@ -23,8 +26,10 @@ interface Editable {
 const lineStart = '→ http';
 const lineEnd = /\/channels\/([\w-]{1,72})#post-here/;
 
-export function withChannelLine({ text, channel }: Omit<Editable, 'id'>, { clientInfo }: Context): string {
-  return channel ? `${text}\n\n→ ${channelUrl(clientInfo.publicUrl, channel.id)}#post-here` : text;
+/** The text that an app gets for editing or redrafting the viewer's post. */
+export async function toEditableText(post: Omit<Editable, 'id'>, context: Context): Promise<string> {
+  const text = await toSourceText(post, context);
+  return post.channel ? `${text}\n\n→ ${channelUrl(context.clientInfo.publicUrl, post.channel.id)}#post-here` : text;
 }
 
 /** The author may have written more after the line. If they have damaged its id, that leads to a refusal. */
@@ -36,20 +41,33 @@ export function takeChannelLine(text: string): { readonly text: string; readonly
 }
 
 /** Call this before an app gets the text of the viewer's post, or deletes it. */
-export async function beforeRedraft({ id, place, text, channel, restrictedTo, mentions }: Editable, context: Context): Promise<void> {
+export async function beforeRedraft(post: Editable, context: Context): Promise<void> {
+  const { id, place, text, channel, restrictedTo } = post;
   if (isCustomAudience(restrictedTo))
-    await expectRedraft(context, { id, place, channelId: channel?.id ?? null, visibility: channel?.open ? 'unlisted' : 'private' });
-  else if (restrictedTo && mentions && namesOthers(text, mentions))
-    await expectRedraft(context, { id, place, channelId: null, visibility: 'private', audience: mentions });
+    return expectRedraft(context, { id, place, channelId: channel?.id ?? null, visibility: channel?.open ? 'unlisted' : 'private' });
+  const audience = post.mentions ?? keysIn(post);
+  if (restrictedTo && (await namesOthers(text, audience, context)))
+    await expectRedraft(context, { id, place, channelId: null, visibility: 'private', audience });
 }
 
-/** A text that was written elsewhere can name outsiders, whom an app would add to the audience of its redraft. */
-const namesOthers = (text: string, audience: readonly string[]): boolean => handlesIn(text).some((handle) => !audience.includes(handle));
+const keysIn = ({ text, resolvedNames }: StoredText): string[] => handlesIn(text).flatMap((name) => keyOfName(name, resolvedNames) ?? []);
+
+/** The keys of the users whom a new post with this text would mention. */
+const resolveKeys = async (text: string, context: Context): Promise<string[]> => keysIn({ text, ...(await resolveNames(context, text)) });
+
+/** A text names outsiders if it was written elsewhere, or if a name has passed to another account. A redraft would add them to the audience. */
+async function namesOthers(text: string, audience: readonly string[], context: Context): Promise<boolean> {
+  return (await resolveKeys(text, context)).some((key) => !audience.includes(key));
+}
 
 /** Call this before an app deletes the viewer's message. */
-export async function beforeMessageRedraft({ id, text }: MessageRow, recipients: readonly { readonly acct: string }[], context: Context) {
-  const handles = recipients.map(({ acct }) => acct.toLowerCase());
-  if (namesOthers(text, handles)) await expectRedraft(context, { id, channelId: null, visibility: 'direct', audience: handles });
+export async function beforeMessageRedraft(
+  { id, text, sender }: MessageRow,
+  recipients: readonly UserRow[],
+  context: Context,
+): Promise<void> {
+  const audience = [sender, ...recipients].map(keyOf);
+  if (await namesOthers(text, audience, context)) await expectRedraft(context, { id, channelId: null, visibility: 'direct', audience });
 }
 
 /** @throws {MastodonError} if the new status is a redraft that has lost its audience. */
@@ -65,7 +83,8 @@ export async function refuseRedraft(
   if (parent && ('sender' in parent || (isCustomAudience(parent.restrictedTo) && visibility !== 'direct'))) return;
   // An app's own copy of a status ends with the link to its channel, which would outweigh a short text.
   const text = draft.text.trimEnd().replace(/\n→ .*$/, '');
-  if (!(await isRedraft(context, { ...draft, text, handles: handlesIn(draft.text) }, visibility, parent !== undefined))) return;
+  const keys = await resolveKeys(draft.text, context);
+  if (!(await isRedraft(context, { ...draft, text, keys }, visibility, parent !== undefined))) return;
   const advice = visibility === 'direct' ? '' : ', or keep the line with #post-here if the original was in a channel';
   throw invalid(`This looks like a redraft, but it would reach other people than the original. Send it on the website${advice}.`);
 }

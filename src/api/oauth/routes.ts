@@ -6,6 +6,8 @@ import { orNotFound } from '../mastodon/transport/errors.ts';
 import { appRoutes } from './app-routes.ts';
 import { knownScopes } from '../../network/identity/oauth/scopes.ts';
 import { tokenRoutes } from './token-routes.ts';
+import { keyOf } from '../../network/model/rows/user-row.ts';
+import { actorUri } from '../../network/federation/protocol/local-uris.ts';
 
 /** Mastodon-compatible OAuth routes. The web client serves `/oauth/authorize`. */
 export const oauthRoutes = [
@@ -13,10 +15,11 @@ export const oauthRoutes = [
   ...tokenRoutes,
   route('GET /oauth/userinfo', 'profile', async ({ context }) => {
     const viewer = orNotFound(await loadViewer({ ...context, viewerId: viewerOf(context) }));
-    const { uri, url, avatar } = await toAccount(viewer, context);
+    const { url, avatar } = await toAccount(viewer, context);
     return {
       iss: `${context.clientInfo.publicUrl}/`,
-      sub: uri,
+      // Other sites identify the user by this, so it must not follow the handle.
+      sub: actorUri(context.clientInfo.publicUrl, keyOf(viewer)),
       name: viewer.name,
       preferred_username: viewer.handle,
       profile: url,

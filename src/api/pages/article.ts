@@ -7,20 +7,28 @@ import { imageUrl } from '../../network/instance/media/urls.ts';
 import type { Context } from '../../network/model/context.ts';
 import { html, type Html } from '../../platform/html.ts';
 import { renderAvatar, renderImage, renderPlayer } from './images.ts';
-import { isolatedName, isolateMentions } from './text.ts';
+import { isolatedName, linkMentions } from './text.ts';
 import { writtenAt, type PostRow } from '../../network/model/rows/post-row.ts';
 import { renderOriginalLink } from './remote.ts';
+import type { UserRow } from '../../network/model/rows/user-row.ts';
+import type { MaybePromise } from '../../platform/maybe-promise.ts';
+import { listMentionedUsers } from '../../network/content/posts/service/read.ts';
 
 /** Renders the posts concurrently, so that their reads are batched. */
 export function renderArticles(context: Context, language: Language, posts: readonly PostRow[]): Promise<Html[]> {
   return Promise.all(posts.map((post) => renderArticle(context, language, post)));
 }
 
+/** The mentioned users, unless the text cannot name any. */
+export const listNamedUsers = (context: Context, post: PostRow): MaybePromise<UserRow[]> =>
+  /[@\uff20]/.test(post.text) ? listMentionedUsers(context, post) : [];
+
 async function renderArticle(context: Context, language: Language, post: PostRow): Promise<Html> {
   if (post.remote) return html`<article>${renderOriginalLink(post.remote)}</article>`;
   const t = translatorOf(language);
   const { author, contentWarning, edited, entry } = post;
-  const [quote, repostedBy] = await Promise.all([
+  const [mentioned, quote, repostedBy] = await Promise.all([
+    listNamedUsers(context, post),
     getQuote(context, post),
     entry?.repostedBy && context.loaders.shownUser(entry.repostedBy),
   ]);
@@ -29,7 +37,7 @@ async function renderArticle(context: Context, language: Language, post: PostRow
   const words = [displayTextOf(post, t), ...(post.poll?.options ?? [])].join('\n○ ');
   const quoted = quote?.post && postUrl(context, quote.post);
   const text = [
-    words && html`<p class="text" dir="auto">${isolateMentions(words)}</p>`,
+    words && html`<p class="text" dir="auto">${linkMentions(words, mentioned, post.resolvedNames)}</p>`,
     quoted && html`<p>❝ <a href="${quoted}" dir="ltr">${quoted}</a></p>`,
   ];
   const images = media.map((each) =>

@@ -13,13 +13,21 @@ import { isolatedName, formatUserName, truncateForPreview, isolateMentions } fro
 import { remotePage } from './remote.ts';
 import { textParts } from '../../text/text-parts.ts';
 import { findAlternate } from './alternate.ts';
+import { checkRenamed, type Renamed } from './renamed.ts';
 
 const pageSize = 20;
 
 /** `/@HANDLE`, with `?after=CURSOR` for older posts. Returns null if there is no such user. */
-export async function profilePage(context: Context, language: Language, handle: string, after: string | null): Promise<PageContent | null> {
+export async function profilePage(
+  context: Context,
+  language: Language,
+  handle: string,
+  after: string | null,
+): Promise<PageContent | Renamed | null> {
   const user = await getUser(context, { handle });
   if (user === null) return null;
+  const renamed = checkRenamed(user, handle);
+  if (renamed) return renamed;
   if (user.remote) return remotePage(user, user.remote);
   const posts = await getUserTimeline(context, user.id, { first: pageSize, after, includeChannels: false });
   const timeline = await renderArticles(
@@ -39,7 +47,7 @@ export async function profilePage(context: Context, language: Language, handle: 
     title: formatUserName(user),
     description: truncateForPreview(bio) || counts,
     url: profileUrl(context.clientInfo.publicUrl, user),
-    alternate: await findAlternate(context, user.handle),
+    alternate: await findAlternate(context, user),
     ownUrls: (user.fields ?? []).flatMap(({ value }) => textParts(value).flatMap((part) => (part.type === 'link' ? part.href : []))),
     kind: 'profile',
     image: avatarPreview(context, user),

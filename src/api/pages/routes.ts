@@ -20,6 +20,8 @@ import { profilePage } from './profile.ts';
 import { readPrivacyFacts } from '../../network/instance/about/privacy-facts.ts';
 import { postLength } from '../../network/content/post-length/setting.ts';
 import { smallCommunity } from '../../network/instance/small-community/setting.ts';
+import { checkRenamed, locationOf, type Renamed } from './renamed.ts';
+import { getUser } from '../../network/identity/accounts/service/profile.ts';
 
 /** Allows scripts and styles only from our own origin. */
 const contentSecurityPolicy = (mediaUrl: string | undefined) =>
@@ -78,7 +80,7 @@ function notFoundPage({ language }: About): PageContent {
   };
 }
 
-type DynamicPage = (context: Context, language: Language) => Promise<PageContent | null>;
+type DynamicPage = (context: Context, language: Language) => Promise<PageContent | Renamed | null>;
 type ProfileRoute = { Params: { handle: string }; Querystring: { after?: unknown } };
 
 export interface SiteOptions {
@@ -136,7 +138,14 @@ export async function addSiteRoutes(
       const facts = await readPrivacyFacts(services);
       return send(request, reply, 200, (description) => privacyPage(description, facts));
     });
-    for (const list of ['followers', 'following']) site.get(`/@:handle/${list}`, staticRoute, sendApp);
+    for (const list of ['followers', 'following'])
+      site.get<ProfileRoute>(`/@:handle/${list}`, { ...staticRoute, onRequest: admit }, (request, reply) => {
+        if (isClosed(request)) return sendApp(request, reply);
+        return render(request, reply, async (context) => {
+          const user = await getUser(context, request.params);
+          return user && (checkRenamed(user, request.params.handle) ?? frontPage(await siteFor(request)));
+        });
+      });
     site.get<ProfileRoute>('/@:handle', { onRequest: admit }, (request, reply) => {
       const after = typeof request.query.after === 'string' ? request.query.after : null;
       return render(request, reply, (context, language) => profilePage(context, language, request.params.handle, after));
@@ -160,7 +169,7 @@ export async function addSiteRoutes(
     // Always anonymous, because a browser sends no token when it navigates.
     const context = createNetworkContext(services, null, clientInfoOf(request.raw));
     const { language } = await siteFor(request);
-    let content: PageContent | null;
+    let content: PageContent | Renamed | null;
     try {
       content = await page(context, language);
     } catch (error) {
@@ -170,6 +179,8 @@ export async function addSiteRoutes(
         title: site.name,
       }));
     }
+    // The redirect is temporary, because the account can take the handle back, and another account can get it.
+    if (content && 'currentHandle' in content) return reply.header('cache-control', 'no-store').redirect(locationOf(content, request.url));
     if (content?.alternate) void reply.header('link', `<${content.alternate}>; rel="alternate"; type="application/activity+json"`);
     return send(request, reply, content === null ? 404 : 200, (site) => content ?? notFoundPage(site));
   }

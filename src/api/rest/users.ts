@@ -3,13 +3,13 @@ import { getSuspendedAccount } from '../../network/graph/blocks/service.ts';
 import { getUser, getViewer } from '../../network/identity/accounts/service/profile.ts';
 import { imageUrl } from '../../network/instance/media/urls.ts';
 import type { Context } from '../../network/model/context.ts';
-import { parseHandleInput } from '../../network/model/lookups.ts';
+import { parseHandleInput, resolveUserId } from '../../network/model/lookups.ts';
 import type { UserRow } from '../../network/model/rows/user-row.ts';
 import { RestError, fromUserError } from './errors.ts';
 
 type Account = Pick<UserRow, 'id' | 'handle' | 'avatar'>;
 
-export const userInput = { description: 'The id or the handle of a user.', required: true, example: 'ada' } as const;
+export const userInput = { description: 'The id of a user, or a current or former handle.', required: true, example: 'ada' } as const;
 export const userExample = { user_id: '5f0c2d4e-…', name: 'ada', avatar_url: 'https://example.org/media/47c0…/original' };
 
 export function formatUser(context: Context, { id, handle, avatar }: Account): object {
@@ -39,6 +39,10 @@ export async function requireAccount(context: Context, idOrHandle: string): Prom
 export async function requireSelf(context: Context, idOrHandle: string): Promise<void> {
   const viewer = await getViewer(context);
   if (viewer === null) throw apiError('UNAUTHENTICATED');
-  if (idOrHandle !== viewer.id && parseHandleInput(idOrHandle) !== viewer.handle)
+  if (
+    idOrHandle !== viewer.id &&
+    parseHandleInput(idOrHandle) !== viewer.handle &&
+    (await resolveUserId(idOrHandle, context)) !== viewer.id
+  )
     throw new RestError(403, 'FORBIDDEN', `You can only do this for your own account. You are logged in as ${viewer.handle}.`);
 }

@@ -16,6 +16,7 @@ import { contextFor } from '../../../src/network/federation/server/services.ts';
 import type { OperationName } from '../../../src/operations/control/protocol.ts';
 import { eventually } from '../../support/wait-for.ts';
 import { readPost } from '../../support/federation/reads.ts';
+import type { PageContent } from '../../../src/api/pages/site-page.ts';
 
 const published = '2020-02-03T00:00:00.000Z';
 
@@ -166,11 +167,11 @@ describe('a remote post', () => {
     const own = await ada.post('Question');
     const { url, uri } = await receive('Their words', { inReplyTo: `${system.origin}/objects/${own.id}` });
     const context = contextFor(system.services, null);
-    const [thread, post, profile] = await Promise.all([
+    const [thread, post, profile] = (await Promise.all([
       postPage(context, 'en', own.url),
       postPage(context, 'en', url),
       profilePage(context, 'en', bob.handle, null),
-    ]);
+    ])) as PageContent[];
     expect(thread!.body.markup).toContain(`href="${uri}"`);
     expect([post, profile]).toMatchObject([{ unlisted: true, url: uri }, { unlisted: true }]);
     for (const page of [thread, post, profile]) expect(JSON.stringify(page) + page!.body.markup).not.toMatch(/Their words|Friend of/);

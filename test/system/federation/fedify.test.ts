@@ -216,3 +216,22 @@ test.for([
   expect(JSON.stringify(fedify.fetched)).not.toContain('Secret');
   await expect(fedify.lookUp(uri)).rejects.toThrow(`responded with ${status}`);
 });
+
+test('fay keeps following an account after it is renamed, and mentions it', async () => {
+  const [cleo] = await signUp(system.origin, 'cleo');
+  const uri = `${system.origin}/users/cleo`;
+  const request = await fedify.send(uri, new vocab.Follow({ ...fedify.own(), object: new URL(uri) }));
+  await fedify.take(vocab.Accept, request.id.href);
+  expect(await cleo.act('changeHandle', 'handle: "cleo.vii"')).toBeUndefined();
+  const actor = await objectOf(fedify.take(vocab.Update, uri));
+  expect(actor.preferredUsername).toBe('cleo.vii');
+  await fedify.take(vocab.Create, uriOfPost(await cleo.post('Under a new name', { visibility: 'FOLLOWERS' })));
+
+  const tags = [new vocab.Mention({ href: actor.id, name: `@cleo.vii@${system.host}` })];
+  const content = `<a href="${actor.url.href}" class="mention">@cleo.vii</a>`;
+  const object = fedify.serve((own) => new vocab.Note({ ...own, content, tags, to: vocab.PUBLIC_COLLECTION }));
+  await fedify.send(uri, new vocab.Create({ ...fedify.own(), object }));
+  await system.caughtUp();
+  const { notifications } = await cleo.ask('{ notifications(first: 1) { edges { node { post { mentionRanges { user { handle } } } } } } }');
+  expect(notifications.edges[0].node.post.mentionRanges).toEqual([{ user: { handle: 'cleo.vii' } }]);
+});

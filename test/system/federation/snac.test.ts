@@ -73,4 +73,15 @@ describe.skipIf(!hasSnac)('with snac2', () => {
     expect(await snac.api('GET', `statuses/${status.id}`)).toMatchObject({ favourites_count: 1 });
     await snac.mentions('Hello');
   });
+
+  test('bob keeps following ada after she is renamed, and mentions her by either name', async () => {
+    expect(await ada.act('changeHandle', 'handle: "ada.king"')).toBeUndefined();
+    await ada.post('Under a new name', { visibility: 'FOLLOWERS' });
+    await snac.shows('Under a new name');
+    for (const name of ['ada', 'ada.king']) {
+      await snac.api('POST', 'statuses', { status: `Calling @${name}@${system.host} by ${name.length} letters`, visibility: 'public' });
+      const { id } = await arrivesAtHome(ada, `by ${name.length} letters`);
+      expect(await readPost(ada, id, 'mentionRanges { user { handle } }')).toEqual({ mentionRanges: [{ user: { handle: 'ada.king' } }] });
+    }
+  });
 });

@@ -5,10 +5,14 @@ import { orNotFound } from '../transport/errors.ts';
 import { readSiteInfo } from './site-info.ts';
 import { serverActorName } from '../../../text/handles.ts';
 import { activityMediaType } from '../../../network/federation/protocol/document.ts';
-import { actorUri, serverActorUri } from '../../../network/federation/protocol/local-uris.ts';
+import { serverActorUri } from '../../../network/federation/protocol/local-uris.ts';
 import { isSiteFederating } from '../../../network/instance/members-only/federating.ts';
 import { isLocalOnly } from '../../../network/identity/privacy/reach.ts';
-import { findSuspendedUser, wasDeletedUser } from '../../../network/federation/server/local-users.ts';
+import { findSuspendedUser, getUserByKey, idOfKey } from '../../../network/federation/server/local-users.ts';
+import { keyOf } from '../../../network/model/rows/user-row.ts';
+import { findAddressOwner, readAddressedAccount, type AddressedAccount } from '../../../network/federation/server/address-names.ts';
+import type { Context } from '../../../network/model/context.ts';
+import { accountUri } from '../entities/account.ts';
 
 /** Server and account discovery: NodeInfo, host-meta and WebFinger. */
 export const wellKnownRoutes = [
@@ -41,33 +45,53 @@ export const wellKnownRoutes = [
 
   route('GET /.well-known/webfinger', null, async ({ context, params, reply }) => {
     const root = context.clientInfo.publicUrl;
-    const requested = parseResourceHandle(params.required('resource'), root) ?? '';
+    const requested = orNotFound(parseResource(params.required('resource'), root));
     const federates = isSiteFederating(context.services);
     const send = (name: string, aliases: string[], links: object[]) =>
       reply.type('application/jrd+json; charset=utf-8').send({ subject: `acct:${name}@${new URL(root).host}`, aliases, links });
-    if (federates && requested === serverActorName) return send(requested, [serverActorUri(root)], [actorLink(serverActorUri(root))]);
+    if (federates && requested.name === serverActorName)
+      return send(serverActorName, [serverActorUri(root)], [actorLink(serverActorUri(root))]);
 
-    const user =
-      (await getUser(context, { handle: requested })) ?? (federates ? await findSuspendedUser(context.services, requested) : undefined);
+    const account = orNotFound(await findAccount(context, requested));
+    const { id, handle, addressName } = account;
     // Mastodon removes an account only after this status.
-    if (!user && federates && (await wasDeletedUser(context.services, requested)))
-      return reply.code(410).send({ error: 'This account was deleted.' });
-    const { id, handle } = orNotFound(user);
-    const [page, actor] = [`${root}/@${handle}`, actorUri(root, handle)];
+    if (account.isDeleted && federates) return reply.code(410).send({ error: 'This account was deleted.' });
+    orNotFound((await getUser(context, { handle: id })) ?? (federates ? await findSuspendedUser(context.services, keyOf(account)) : null));
+    const [page, actor] = [`${root}/@${handle}`, accountUri(context, account)];
     const actorLinks =
       federates && !(await isLocalOnly(context.services, id))
         ? [actorLink(actor), { rel: 'http://ostatus.org/schema/1.0/subscribe', template: `${root}/search?q={uri}` }]
         : [];
-    return send(handle, [page, actor], [{ rel: 'http://webfinger.net/rel/profile-page', type: 'text/html', href: page }, ...actorLinks]);
+    return send(
+      addressName,
+      [page, actor],
+      [{ rel: 'http://webfinger.net/rel/profile-page', type: 'text/html', href: page }, ...actorLinks],
+    );
   }),
 ];
 
 const actorLink = (href: string): object => ({ rel: 'self', type: activityMediaType, href });
 
-/** Extracts the handle from `acct:ada@HOST` or a profile URL. */
-function parseResourceHandle(resource: string, root: string): string | undefined {
-  if (resource === serverActorUri(root)) return serverActorName;
-  if (resource.startsWith(root)) return /^\/(?:@|users\/)(\w+)$/.exec(resource.slice(root.length))?.[1];
-  const [, name, host] = /^(?:acct:)?@?([\w.]+)@(.+)$/.exec(resource.toLowerCase()) ?? [];
-  return host === new URL(root).host ? name : undefined;
+/** The `NAME` of `acct:NAME@HOST`, or of a URL that ends in `/@NAME` or `/users/NAME`. */
+interface Resource {
+  readonly name: string;
+  readonly isKey?: boolean;
+}
+
+function parseResource(resource: string, root: string): Resource | undefined {
+  if (resource === serverActorUri(root)) return { name: serverActorName };
+  if (resource.startsWith(root)) {
+    const [, prefix, name] = /^\/(@|users\/)([\w.-]+)$/.exec(resource.slice(root.length)) ?? [];
+    return name === undefined ? undefined : { name, isKey: prefix !== '@' };
+  }
+  const [, name, host] = /^(?:acct:)?@?([\w.-]+)@(.+)$/.exec(resource.toLowerCase()) ?? [];
+  return host === new URL(root).host ? { name: name! } : undefined;
+}
+
+/** A profile's URL counts as an address here, because other servers may have stored it for the name's earlier holder. */
+async function findAccount(context: Context, { name, isKey }: Resource): Promise<AddressedAccount | undefined> {
+  const { services } = context;
+  if (!isKey) return findAddressOwner(context, name);
+  const id = isSiteFederating(services) ? idOfKey(services, name) : (await getUserByKey(context, name))?.id;
+  return id && readAddressedAccount(services, id);
 }

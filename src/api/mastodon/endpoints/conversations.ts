@@ -16,7 +16,7 @@ import { deleteMessage, likeMessage, unlikeMessage } from '../../../network/mess
 import type { Context } from '../../../network/model/context.ts';
 import type { PageRange } from '../../../projections/pages.ts';
 import { toAccount } from '../entities/account.ts';
-import { toConversation, toDirectStatus } from '../entities/direct.ts';
+import { toConversation, toDirectStatus, loadRecipients } from '../entities/direct.ts';
 import { numericIdToHex } from '../../../network/model/values/numeric-ids.ts';
 import { findMessageByNumericId } from '../messages.ts';
 import { respondWithPage } from '../pagination.ts';
@@ -27,6 +27,7 @@ import { hasScope } from '../transport/access.ts';
 import { orNotFound, unsupported, notFound } from '../transport/errors.ts';
 import { completeWrite } from '../complete-write.ts';
 import { attachmentsForRedraft } from './media.ts';
+import { toMessageSourceText } from '../mentions.ts';
 
 export const conversationRoutes = [
   route('GET conversations', 'read:statuses', list),
@@ -48,7 +49,7 @@ const messageHandlers: Readonly<Record<string, (message: MessageRow, context: Co
   'GET /context': thread,
   'GET /source': async (message, context) => ({
     id: (await toDirectStatus(message, context)).id,
-    text: message.text,
+    text: await toMessageSourceText(message.text, await loadRecipients(message, context), context),
     spoiler_text: message.contentWarning ?? '',
   }),
   'GET /history': async (message, context) => [await toDirectStatus(message, context)],
@@ -145,8 +146,9 @@ async function mute(muted: boolean, message: MessageRow, context: Context) {
 
 async function remove(message: MessageRow, context: Context) {
   if (message.sender.id !== context.viewerId) throw notFound();
-  const status = await toDirectStatus(message, context);
-  await beforeMessageRedraft(message, [status.account, ...status.mentions], context);
+  const [status, recipients] = await Promise.all([toDirectStatus(message, context), loadRecipients(message, context)]);
+  const text = await toMessageSourceText(message.text, recipients, context);
+  await beforeMessageRedraft(message, recipients, context);
   await completeWrite(context, deleteMessage(context, { id: message.id }));
-  return { ...status, text: message.text, media_attachments: await attachmentsForRedraft(message.media, context) };
+  return { ...status, text, media_attachments: await attachmentsForRedraft(message.media, context) };
 }

@@ -1,9 +1,9 @@
 import { postUrl } from '../../../network/content/posts/presentation.ts';
 import { getPost } from '../../../network/content/posts/service/read.ts';
-import { getUser } from '../../../network/identity/accounts/service/profile.ts';
 import { profileUrl } from '../../../network/model/rows/user-row.ts';
 import { route } from '../route.ts';
 import { orNotFound } from '../transport/errors.ts';
+import { getUserByKey } from '../../../network/federation/server/local-users.ts';
 
 /** Placeholder PNGs: a silhouette avatar and a plain gray header. */
 const missing = {
@@ -32,7 +32,7 @@ export const linkRoutes = [
     return reply.type('image/png').header('cache-control', 'public, max-age=604800').send(png);
   }),
   route('GET /users/:handle', null, async ({ params, context, reply }) => {
-    const user = orNotFound(await getUser(context, { handle: params.required('handle') }));
+    const user = orNotFound(await getUserByKey(context, params.required('handle')));
     return reply.redirect(profileUrl(context.clientInfo.publicUrl, user));
   }),
   route('GET /objects/:id', null, async ({ params, context, reply }) => {

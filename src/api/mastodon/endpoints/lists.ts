@@ -25,7 +25,7 @@ import { respondWithStatuses } from './timelines.ts';
 export const listRoutes = [
   route('GET lists', 'read:lists', async ({ context }) => (await getLists(context)).map(toList)),
   route('GET accounts/:id/lists', 'read:lists', async (call) =>
-    (await getLists(call.context, { with: (await requireUser(call)).handle })).map(toList),
+    (await getLists(call.context, { with: (await requireUser(call)).id })).map(toList),
   ),
   route('GET lists/:id', 'read:lists', async (call) => toList(await requireList(call))),
   route('POST lists', 'write:lists', async (call) => {
@@ -47,13 +47,13 @@ export const listRoutes = [
   }),
   route('GET lists/:id/accounts', 'read:lists', members),
   route('POST lists/:id/accounts', 'write:lists', async (call) => {
-    const { id, handles } = await findMembers(call);
-    await completeWrite(call.context, addAllToList(call.context, id, handles));
+    const { id, memberIds } = await findMembers(call);
+    await completeWrite(call.context, addAllToList(call.context, id, memberIds));
     return {};
   }),
   route('DELETE lists/:id/accounts', 'write:lists', async (call) => {
-    const { id, handles } = await findMembers(call);
-    for (const handle of handles) await completeWrite(call.context, removeFromList(call.context, { id, handle }));
+    const { id, memberIds } = await findMembers(call);
+    for (const memberId of memberIds) await completeWrite(call.context, removeFromList(call.context, { id, handle: memberId }));
     return {};
   }),
   route('GET timelines/list/:id', 'read:lists', async (call) => {
@@ -101,5 +101,5 @@ async function findMembers(call: Call) {
   const users = await Promise.all(
     parseIds(call, limits.pageSizeMax, 'account_ids').map((numericId) => findUserByNumericId(numericId, call.context)),
   );
-  return { id, handles: users.map((user) => orNotFound(user).handle) };
+  return { id, memberIds: users.map((user) => orNotFound(user).id) };
 }

@@ -89,7 +89,7 @@ async function changePolicy({ params, context }: Call, format: PolicyFormat) {
 }
 
 async function acceptRequest(context: Context, { actor }: NotificationRequest): Promise<void> {
-  await completeWrite(context, acceptNotificationSender(context, { handle: actor.handle }));
+  await completeWrite(context, acceptNotificationSender(context, { handle: actor.id }));
 }
 
 /** A request has the id of its sender. */

@@ -31,7 +31,7 @@ export const relationshipRoutes = [
 function change(useCase: ChangeRelationship, outcome: object) {
   return async (call: Call) => {
     const user = orNotFound(await findAnyUserByNumericId(call.params.required('id'), call.context));
-    const { isLate } = await completeWrite(call.context, useCase(call.context, { handle: user.handle }));
+    const { isLate } = await completeWrite(call.context, useCase(call.context, { handle: user.id }));
     return { ...(await toRelationship(user, call.context)), ...(isLate && outcome) };
   };
 }
@@ -50,13 +50,13 @@ async function follow(call: Call) {
     notify: notify === !current.notify ? notify : undefined,
     hideReposts: reblogs === current.hideReposts ? !reblogs : undefined,
   });
-  if (Object.keys(changes).length > 0) await completeWrite(context, setFollowOptions(context, { handle: user.handle, ...changes }));
+  if (Object.keys(changes).length > 0) await completeWrite(context, setFollowOptions(context, { handle: user.id, ...changes }));
   return { ...before, notifying: notify ?? current.notify, showing_reblogs: reblogs ?? !current.hideReposts };
 }
 
 async function setNote({ params, context }: Call) {
   const user = orNotFound(await findAnyUserByNumericId(params.required('id'), context));
-  const { text } = await completeWrite(context, setPrivateNote(context, { handle: user.handle, text: params.text('comment') ?? '' }));
+  const { text } = await completeWrite(context, setPrivateNote(context, { handle: user.id, text: params.text('comment') ?? '' }));
   return { ...(await toRelationship(user, context)), note: text };
 }
 

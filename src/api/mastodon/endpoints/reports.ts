@@ -23,7 +23,7 @@ async function report(call: Call) {
   const items = await Promise.all(statusIds.map((numericId) => resolveReportedItem(numericId, context)));
   const forward = params.flag('forward') === true && isRemoteHandle(user.handle) && isSiteFederating(context.services);
   const filing = reportItems(context, {
-    handle: user.handle,
+    handle: user.id,
     items: items.filter((item) => item !== undefined),
     category: [category, ...rules.map((rule) => `rule ${rule}`)].join(', '),
     comment,

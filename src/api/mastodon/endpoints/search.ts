@@ -94,7 +94,7 @@ async function findPosts(query: string, count: number, call: Call): Promise<read
   }
   const author = params.text('account_id');
   const local = query.replaceAll(/(?<=from:)\S+/g, (handle) => withoutHost(handle, context));
-  const text = author ? `${local} from:@${orNotFound(await findUserByNumericId(author, context)).handle}` : local;
+  const text = author ? `${local} from:${orNotFound(await findUserByNumericId(author, context)).id}` : local;
   const includeChannels = context.session !== null && hasScope(context.session, 'read:statuses');
   const matches = fromConnection(searchCursorKind('POSTS', text), (args) => searchForPosts(context, { ...args, text, includeChannels }));
   const read = await boundedByIds(matches, call);

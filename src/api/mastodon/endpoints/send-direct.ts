@@ -5,7 +5,7 @@ import { loadMessageConversation } from '../../../network/messaging/direct-messa
 import { loadMessage, loadOwnMessageFromLog } from '../../../network/messaging/direct-messages/service/read.ts';
 import { sendMessage } from '../../../network/messaging/direct-messages/service/write.ts';
 import type { Context } from '../../../network/model/context.ts';
-import { findOrFetchUserId } from '../../../network/model/lookups.ts';
+import { findOrFetchUserId, resolveUserIds } from '../../../network/model/lookups.ts';
 import type { PostRow } from '../../../network/model/rows/post-row.ts';
 import { toDirectStatus } from '../entities/direct.ts';
 import { awaitNonNull } from '../pagination.ts';
@@ -19,13 +19,15 @@ import type { UserRow } from '../../../network/model/rows/user-row.ts';
 import { handlesIn, isRemoteHandle } from '../../../text/addresses.ts';
 import { isSiteFederating } from '../../../network/instance/members-only/federating.ts';
 import type { MediaInput } from '../../../network/instance/media/service/claim.ts';
+import { keyOfName } from '../../../network/model/values/resolved-names.ts';
+import { resolveNames } from '../../../network/content/posts/mentions.ts';
 
 /** Sends a status with `direct` visibility as a direct message. */
 export async function sendDirect(call: Call, input: string, media: readonly MediaInput[], parent: PostRow | MessageRow | undefined) {
   const { params, context } = call;
   if ((params.text('visibility') ?? 'direct') !== 'direct') throw invalid('A reply to a direct message must also be a direct message.');
   if (params.has('poll') || params.has('quoted_status_id')) throw unsupported('polls or quotes in direct messages');
-  const handles = handlesIn(normalizeText(input, context));
+  const handles = await findNames(normalizeText(input, context), context);
   const recipients = await (parent && 'sender' in parent
     ? resolveReplyRecipients(handles, parent, context)
     : resolveMentionedRecipients(handles, context));
@@ -42,6 +44,12 @@ export async function sendDirect(call: Call, input: string, media: readonly Medi
   });
   const { position, isLate, messageId } = await completeWrite(context, sending);
   return isLate ? loadStatusFromLog(position!, context) : toDirectStatus(orNotFound(await loadMessage(context, messageId)), context);
+}
+
+/** A word with a dot, such as `@example.com`, is a name only if it leads to an account. */
+async function findNames(text: string, context: Context): Promise<string[]> {
+  const { resolvedNames } = await resolveNames(context, text);
+  return handlesIn(text).filter((name) => !name.includes('.') || keyOfName(name, resolvedNames));
 }
 
 /** Without federation, `@name@host` is plain text, unless it names a member of the conversation. */
@@ -73,10 +81,11 @@ async function resolveReplyRecipients(named: readonly string[], parent: MessageR
   const handles = mentionsAmong(named, others, context);
   if (handles.length === 0 && BigInt(group?.extendedAt ?? 0) > BigInt(positionParameter(parent.position)))
     throw invalid('Someone has joined this group since that message. Mention the recipients, or reply to a newer message.');
-  const to = others.map(({ handle }) => handle).filter((handle) => handles.includes(handle));
+  const [memberIds, namedIds] = [others.map((user) => user.id), await resolveUserIds(handles.slice(0, limits.mentionsMax), context)];
+  const to = memberIds.filter((member) => namedIds.includes(member));
   if (handles.length > 0 && to.length === 0)
     throw invalid('Mention at least one member of this conversation. To write to someone else, start a new direct message.');
-  return to.length > 0 && to.length < others.length ? { to } : { conversationId: id, shownMembers: others.map(({ handle }) => handle) };
+  return to.length > 0 && to.length < others.length ? { to } : { conversationId: id, shownMembers: memberIds };
 }
 
 async function loadStatusFromLog(position: Position, context: Context) {

@@ -11,7 +11,7 @@ import { toPostStatus, toStatus, statusTextOf } from '../entities/status.ts';
 import { findEntryByNumericId, requirePost } from '../ids.ts';
 import { fromConnection } from '../readers.ts';
 import { awaitNonNull } from '../pagination.ts';
-import { beforeRedraft, withChannelLine } from '../redrafts.ts';
+import { beforeRedraft, toEditableText } from '../redrafts.ts';
 import { getOwnPostFromLog } from '../../../network/content/posts/service/positions.ts';
 import { redactStatus } from '../redaction.ts';
 import { publicRoute, route, type Call } from '../route.ts';
@@ -80,7 +80,7 @@ async function source(call: Call) {
   const post = await requirePost(call);
   const isOwn = post.author.id === context.viewerId;
   if (isOwn) await beforeRedraft(post, context);
-  const text = isOwn ? withChannelLine(post, context) : post.text;
+  const text = isOwn ? await toEditableText(post, context) : post.text;
   return { id: context.services.numericIds.format(post.position), text, spoiler_text: post.contentWarning ?? '' };
 }
 
@@ -91,12 +91,12 @@ async function history(call: Call) {
   const { content, spoiler_text, sensitive, created_at, account, media_attachments, emojis, poll } = await toPostStatus(post, context);
   const unchanged = { account, emojis, ...(poll && { poll }) };
   if (post.edited?.at == null) return [{ ...unchanged, content, spoiler_text, sensitive, created_at, media_attachments }];
-  const mentioned = post.mentions && (await listMentionedUsers(context, post));
+  const users = await listMentionedUsers(context, post);
   const versions = (await listPostVersions(context, post, { first: limits.pageSizeMax })).toReversed();
   const attachments = await all(versions.map(({ media }) => toAttachments(media, context)));
   return versions.map((version, index) => ({
     ...unchanged,
-    content: textToHtml(statusTextOf(version), context.clientInfo.publicUrl, mentioned),
+    content: textToHtml(statusTextOf(version), context.clientInfo.publicUrl, { users, resolvedNames: version.resolvedNames }),
     spoiler_text: version.contentWarning ?? '',
     sensitive: version.sensitive,
     ...(poll && { poll: { ...poll, options: version.pollOptions.map((title, at) => ({ ...poll.options[at], title })) } }),
@@ -120,7 +120,7 @@ async function remove({ params, context }: Call) {
   const { media = [] } = post;
   // The public URLs stop working either way, and the sweeper deletes the files unless they are posted again.
   const redraft = !deletesMedia && { media_attachments: await attachmentsForRedraft(media, context) };
-  return redactStatus({ ...status, text: withChannelLine(post, context), ...redraft }, post, context);
+  return redactStatus({ ...status, text: await toEditableText(post, context), ...redraft }, post, context);
 }
 
 /** A manager may have removed the post while the app still showed it. An app that ignores the error then redrafts its own copy. */

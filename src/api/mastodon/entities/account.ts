@@ -13,13 +13,16 @@ import { packedPositionToNumericId } from '../ids.ts';
 import { toRoleBadges } from './role.ts';
 import { formatDay } from './time.ts';
 import { when, type MaybePromise } from '../../../platform/maybe-promise.ts';
-import { lineToHtml, textToHtml } from '../../../network/model/html/text-html.ts';
-import { joinedAt, type UserRow } from '../../../network/model/rows/user-row.ts';
+import { lineToHtml, textToHtml, noMentions } from '../../../network/model/html/text-html.ts';
+import { joinedAt, keyOf, type UserRow } from '../../../network/model/rows/user-row.ts';
 import { addressOfHandle } from '../../../text/addresses.ts';
 import { shownUserCounts } from '../../../network/federation/stores/remote-content/counts.ts';
 import { seedOf } from '../../../media/plumage.ts';
 import { toEmojis } from './emoji.ts';
 import { scaledCacheSize } from '../../../platform/machine-memory.ts';
+import { actorUri } from '../../../network/federation/protocol/local-uris.ts';
+import { permanentProfileUrl } from '../../../network/federation/server/address-names.ts';
+import { isSiteFederating } from '../../../network/instance/members-only/federating.ts';
 
 export type Account = ReturnType<typeof serialize>;
 
@@ -29,6 +32,7 @@ interface CachedAccount {
   readonly root: string;
   readonly role: Role | null;
   readonly urlVersion: number;
+  readonly isFederating: boolean;
   readonly account: Account;
 }
 
@@ -72,6 +76,7 @@ function toCachedAccount(user: UserRow, context: Context): MaybePromise<Account>
   return when(getAccountSummary(context, user.id), (summary) => {
     const root = context.clientInfo.publicUrl;
     const urlVersion = imageUrlVersion(context.services);
+    const isFederating = isSiteFederating(context.services);
     // Operators can change while the rows stay the same.
     const role = visibleRoleOf(context, user.id, summary);
     const cached = cache.get(user.id);
@@ -80,11 +85,12 @@ function toCachedAccount(user: UserRow, context: Context): MaybePromise<Account>
       cached.summary === summary &&
       cached.root === root &&
       cached.role === role &&
+      cached.isFederating === isFederating &&
       cached.urlVersion === urlVersion
     )
       return cached.account;
     const account = serialize(user, summary, role, context);
-    if (context.loaders.cache) cache.set(user.id, { user, summary, root, urlVersion, role, account });
+    if (context.loaders.cache) cache.set(user.id, { user, summary, root, urlVersion, isFederating, role, account });
     return account;
   });
 }
@@ -105,21 +111,29 @@ export async function toUnavailableAccount(id: UserId, context: Context): Promis
   };
 }
 
+/** The URI of a local account. The key may be a forgotten handle, so it is shown only where other servers need it. */
+export function accountUri({ services, clientInfo }: Context, user: Pick<UserRow, 'id' | 'handle' | 'key'>): string {
+  const key = keyOf(user);
+  return key === user.handle || isSiteFederating(services)
+    ? actorUri(clientInfo.publicUrl, key)
+    : permanentProfileUrl(clientInfo.publicUrl, user);
+}
+
 function serialize(user: UserRow, summary: AccountSummary, role: Role | null, context: Context) {
   const root = context.clientInfo.publicUrl;
   const [avatar, avatarStill] = imageUrlsOf('avatar', user, context);
   const [header, headerStill] = imageUrlsOf('header', user, context);
   const { handle, remote } = user;
   // In a remote profile, `@ada` is not our Ada.
-  const mentioned = remote && [];
+  const mentions = remote && noMentions;
   return {
     id: packedPositionToNumericId(summary.place, context),
     username: remote ? addressOfHandle(handle).split('@')[0]! : handle,
     acct: handle,
     display_name: user.name,
-    note: textToHtml(user.bio, root, mentioned),
+    note: textToHtml(user.bio, root, mentions),
     url: remote?.url ?? `${root}/@${handle}`,
-    uri: remote?.uri ?? `${root}/users/${handle}`,
+    uri: remote?.uri ?? accountUri(context, user),
     avatar,
     avatar_static: avatarStill,
     header,
@@ -138,7 +152,7 @@ function serialize(user: UserRow, summary: AccountSummary, role: Role | null, co
     indexable: remote ? (remote.indexable ?? false) : summary.indexable,
     emojis: toEmojis(remote, context),
     roles: toRoleBadges(role),
-    fields: (user.fields ?? []).map(({ name, value }) => ({ name, value: lineToHtml(value, root, mentioned), verified_at: null })),
+    fields: (user.fields ?? []).map(({ name, value }) => ({ name, value: lineToHtml(value, root, mentions), verified_at: null })),
   };
 }
 

@@ -15,6 +15,9 @@ import { formatTime, formatTimeOrNull } from './time.ts';
 import { toQuoteApproval } from '../quote-policy.ts';
 import { textToHtml } from '../../../network/model/html/text-html.ts';
 import { toEmojis } from './emoji.ts';
+import { resolveNamesAmong } from '../../../network/model/html/mentions.ts';
+import type { UserRow } from '../../../network/model/rows/user-row.ts';
+import type { UserId } from '../../../events/ids.ts';
 
 /** A message as a status. It mentions the conversation's current members, because apps address a reply to the mentioned users. */
 export async function toDirectStatus(message: MessageRow, context: Context, conversation?: ConversationRow) {
@@ -25,16 +28,18 @@ export async function toDirectStatus(message: MessageRow, context: Context, conv
     loadParent(context, message),
   ]);
   const parentAuthor = parent && (await context.loaders.users.load(parent.authorId));
-  const recipients = [viewerOf(context), ...otherIds].filter((user) => user !== message.sender.id);
-  const mentioned = await awaitNonNull(recipients.map((user) => context.loaders.users.load(user)));
-  const mentions = await toMentions(mentioned, context);
+  const users = await loadRecipients(message, context, otherIds);
+  const [mentions, resolvedNames] = await Promise.all([
+    toMentions(users, context),
+    resolveNamesAmong(context.services, message.text, users),
+  ]);
   const [id, url] = [context.services.numericIds.format(message.position), `${root}/messages/${message.conversationId}`];
   return {
     id,
     created_at: formatTime(message.createdAt),
     edited_at: formatTimeOrNull(message.remote?.updatedAt),
     account,
-    content: textToHtml(message.text, root, mentioned),
+    content: textToHtml(message.text, root, { users, resolvedNames }),
     reblog: null,
     in_reply_to_id: parent && packedPositionToNumericId(parent.place, context),
     in_reply_to_account_id: parentAuthor && (await toAccount(parentAuthor, context)).id,
@@ -66,6 +71,13 @@ export async function toDirectStatus(message: MessageRow, context: Context, conv
     muted,
     filtered: [],
   };
+}
+
+/** The conversation's active members, without the sender. */
+export async function loadRecipients(message: MessageRow, context: Context, otherIds?: readonly UserId[]): Promise<UserRow[]> {
+  otherIds ??= orNotFound(await loadMessageConversation(context, message)).otherIds;
+  const ids = [viewerOf(context), ...otherIds].filter((id) => id !== message.sender.id);
+  return awaitNonNull(ids.map((id) => context.loaders.users.load(id)));
 }
 
 export async function toDirectNotification(message: MessageRow, context: Context) {

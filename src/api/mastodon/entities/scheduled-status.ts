@@ -3,7 +3,7 @@ import type { SubmittedPost } from '../../../network/content/scheduled-posts/que
 import type { Context } from '../../../network/model/context.ts';
 import type { PostId } from '../../../network/model/values/post-id.ts';
 import { toMastodonLanguage } from '../languages.ts';
-import { withChannelLine } from '../redrafts.ts';
+import { toEditableText } from '../redrafts.ts';
 import { toAttachment } from './attachment.ts';
 import { formatTime } from './time.ts';
 import { visibilityNames } from './status.ts';
@@ -19,7 +19,7 @@ export async function toScheduledStatus(post: SubmittedPost, context: Context): 
     id: String(scheduledStatusId(post)),
     scheduled_at: formatTime(post.scheduledAt),
     params: {
-      text: withChannelLine({ text: post.text, channel: post.details.channel }, context),
+      text: await toEditableText({ ...post.details, text: post.text }, context),
       spoiler_text: contentWarning,
       sensitive,
       visibility: visibilityNames[visibilityNameOf(post.details)],

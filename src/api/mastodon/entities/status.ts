@@ -46,7 +46,7 @@ export async function toPostStatus(post: PostRow, context: Context, isQuoted = f
     toAccount(post.author, context),
     getPostSummary(context, post),
     post.inReplyTo && getPostPositions(context, post.inReplyTo),
-    hasHandles || post.mentions?.length ? listMentionedUsers(context, post) : [],
+    hasHandles || post.mentions?.length || post.resolvedNames ? listMentionedUsers(context, post) : [],
     matchingFilters(post, context),
     post.poll ? toPoll(post, context) : null,
     post.quotedId ? toQuote(post, context, isQuoted) : null,
@@ -65,7 +65,9 @@ export async function toPostStatus(post: PostRow, context: Context, isQuoted = f
     edited_at: formatTimeOrNull(post.edited?.at),
     account,
     content:
-      (mentions.length === 0 ? plainHtml : textToHtml(post.text, clientInfo.publicUrl, mentioned)) +
+      (mentions.length === 0
+        ? plainHtml
+        : textToHtml(post.text, clientInfo.publicUrl, { users: mentioned, resolvedNames: post.resolvedNames })) +
       (channel ? renderChannelLink({ ...channel, name: await getShownName(context, channel) }, context) : '') +
       (quoted?.line ?? ''),
     reblog: null,

@@ -2,7 +2,7 @@ import { LRUCache } from 'lru-cache';
 import type { Context } from '../../../network/model/context.ts';
 import { extractEntities } from '../../../text/entities.ts';
 import { toTagLink } from './tag.ts';
-import { textToHtml } from '../../../network/model/html/text-html.ts';
+import { textToHtml, noMentions } from '../../../network/model/html/text-html.ts';
 import { scaledCacheSize } from '../../../platform/machine-memory.ts';
 
 /** What a status derives from its text. */
@@ -30,7 +30,7 @@ export function renderText(text: string, context: Context): RenderedText {
   if (cached?.root === root) return cached;
   const { handles, hashtags } = extractEntities(text);
   const tags = hashtags.map(({ spelling }) => toTagLink(spelling, context));
-  const rendered = { root, hasHandles: handles.length > 0, html: textToHtml(text, root, []), tags };
+  const rendered = { root, hasHandles: handles.length > 0, html: textToHtml(text, root, noMentions), tags };
   cache.set(text, rendered);
   return rendered;
 }

@@ -10,7 +10,11 @@ import { defineEndpoint, type Endpoint } from '../endpoint.ts';
 import { fromUserError, unwrap } from '../errors.ts';
 import { formatUser, requireUser, userExample, userInput } from '../users.ts';
 
-const name = { description: 'The handle: 1 to 30 characters from a-z, 0-9 and _.', required: true, example: 'ada' } as const;
+const name = {
+  description: 'The handle: 1 to 30 characters from a-z, 0-9 and _, with single dots inside.',
+  required: true,
+  example: 'ada',
+} as const;
 const password = { description: 'At least 8 characters.', required: true, secret: true, example: 'correct horse' } as const;
 
 export const accountEndpoints: readonly Endpoint[] = [

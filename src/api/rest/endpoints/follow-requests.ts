@@ -51,8 +51,8 @@ function changeFollower(method: 'POST' | 'DELETE', change: ChangeRelationship, d
     input: { user_id: userInput },
     example: { follows: method === 'POST' },
     async run(context, { input, commandId }) {
-      const { id, handle } = await requireAccount(context, input.user_id);
-      const { position } = await unwrap(change(context, { handle, commandId }));
+      const { id } = await requireAccount(context, input.user_id);
+      const { position } = await unwrap(change(context, { handle: id, commandId }));
       const user = await loadUserAt(context, id, position);
       return { follows: user !== null && (await hasRelationship(context, id, 'followedBy')) };
     },

@@ -38,7 +38,7 @@ function changeFollow(method: 'POST' | 'DELETE', change: ChangeRelationship, des
     async run(context, { path, input, commandId }) {
       await requireSelf(context, path.follower_id);
       const account = await requireAccount(context, input.followee_id);
-      const { position } = await unwrap(change(context, { handle: account.handle, commandId }));
+      const { position } = await unwrap(change(context, { handle: account.id, commandId }));
       const user = await loadUserAt(context, account.id, position);
       const requested = user !== null && (await hasRelationship(context, user.id, 'requested'));
       return { ...formatUser(context, user ?? account), ...(requested && { requested }) };

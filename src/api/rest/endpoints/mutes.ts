@@ -18,8 +18,8 @@ export const muteEndpoints: readonly Endpoint[] = [
     input: { user_id: userInput, seconds },
     example: { muted: true },
     async run(context, { input, commandId }) {
-      const { handle } = await requireAccount(context, input.user_id);
-      const { position } = await unwrap(muteUser(context, { handle, seconds: readSeconds(input.seconds), commandId }));
+      const { id } = await requireAccount(context, input.user_id);
+      const { position } = await unwrap(muteUser(context, { handle: id, seconds: readSeconds(input.seconds), commandId }));
       await waitForAtLeast(context, ['network'], position);
       return { muted: true };
     },
@@ -33,8 +33,8 @@ export const muteEndpoints: readonly Endpoint[] = [
     input: { user_id: userInput },
     example: { muted: false },
     async run(context, { input, commandId }) {
-      const { handle } = await requireAccount(context, input.user_id);
-      const { position } = await unwrap(unmuteUser(context, { handle, commandId }));
+      const { id } = await requireAccount(context, input.user_id);
+      const { position } = await unwrap(unmuteUser(context, { handle: id, commandId }));
       await waitForAtLeast(context, ['network'], position);
       return { muted: false };
     },

@@ -1,4 +1,3 @@
-import { textParts } from '../../../text/text-parts.ts';
 import { decodeData, type DataJson } from '../../model/values/data.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import { mergeByPlace } from '../../model/sql/merge-by-place.ts';
@@ -9,7 +8,7 @@ import { toPollResults } from '../polls/results.ts';
 import { tallySql, type Tally } from '../polls/queries.ts';
 import { toQuestion } from '../polls/question.ts';
 import { html, type Content } from '../../../platform/html.ts';
-import { hrefOf, linkedText } from '../../model/html/linked-text.ts';
+import { hrefOf, linkedParts } from '../../model/html/linked-text.ts';
 import { renderPages, createDateFormat } from '../../model/export/pages.ts';
 import { readBatches } from '../../model/export/batches.ts';
 import { toCollectionFile } from '../../model/export/activity-streams.ts';
@@ -20,6 +19,10 @@ import type { UserId } from '../../../events/ids.ts';
 import { channelUrl } from '../../model/values/channel.ts';
 import { authorIndexParts } from './tables.ts';
 import { hasCustomAudience, restrictedToSql, type RestrictedAudience } from '../../model/values/audience.ts';
+import { shownParts } from '../../model/html/mentions.ts';
+import type { ResolvedName } from '../../model/values/resolved-names.ts';
+import { userColumns, userRow, type UserColumns } from '../../model/rows/user-row.ts';
+import { isBlocked } from '../../visibility/accounts-sql.ts';
 
 interface Post extends ExportedAction {
   readonly id: PostId;
@@ -40,6 +43,8 @@ interface Post extends ExportedAction {
   readonly poll: Poll | null;
   readonly data: DataJson | null;
   readonly tally: Tally | null;
+  readonly mentioned: UserColumns[] | null;
+  readonly resolved_names: ResolvedName[] | null;
   readonly quoted: [handle: string, place: string] | null;
 }
 
@@ -54,6 +59,8 @@ const ownPosts = `select post.id, post.place, post.created_at::float8 as time, $
     post.channel_id, post.topics, post.edited_at::float8, post.poll::json, case when post.poll is not null then ${tallySql('post.id', '$1')} end as tally,
     post.in_reply_to is not null or post.parent_unavailable as is_reply, post.quote_policy,
     (select rule from ${live}.answer_rules rules where thread_id = post.id order by rules.place desc limit 1) as reply_rule,
+    post.resolved_names::json, (select json_agg(named) from (select ${userColumns} from ${live}.mentions join ${live}.users using (user_key)
+      where post_id = post.id and users.host is null and not ${isBlocked('$1', 'users.id')}) named) as mentioned,
     (select array[author.handle, other.place::text] from ${live}.quotes join ${visiblePosts} on other.id = quotes.quoted_id
       where post.quoted_id is not null and quotes.post_id = post.id) as quoted
   from (${ownRows}) post left join ${visiblePosts} on other.id = post.in_reply_to`;
@@ -85,6 +92,8 @@ async function* readPosts(source: ExportSource, condition = 'true'): AsyncGenera
     yield rows.map((post) => ({ ...post, time: postTime(post.id, post.time, post.migrated_id) }));
 }
 
+const partsOf = ({ text, mentioned, resolved_names }: Post) => shownParts(text, mentioned?.map(userRow) ?? [], resolved_names ?? undefined);
+
 function renderPost(source: ExportSource, post: Post, dates: Intl.DateTimeFormat): Content {
   const parentUrl = targetPostUrl(source, post);
   return [
@@ -93,7 +102,7 @@ function renderPost(source: ExportSource, post: Post, dates: Intl.DateTimeFormat
     post.restricted_to === 'followers' ? ` · ${source.t('posts.followersOnly')}` : null,
     parentUrl && html` · <a href="${parentUrl}">${source.t('export.replyTo', { handle: post.other_handle! })}</a>`,
     post.content_warning && html`<p dir="auto"><strong>${post.content_warning}</strong></p>`,
-    html`<p dir="auto">${linkedText(post.text, source.publicUrl)}</p>`,
+    html`<p dir="auto">${linkedParts(partsOf(post), source.publicUrl)}</p>`,
     post.data && html`<p><code>${post.data}</code></p>`,
     post.tally &&
       toPollResults(post.poll!, post.tally).options.map(
@@ -123,7 +132,8 @@ function toActivity(source: ExportSource, entry: Post | ExportedAction): object 
   const sent = { published: new Date(entry.time).toISOString(), ...(narrower ? { to: [narrower], cc: [] } : audience) };
   const activity = { id: `${id}#activity`, actor, ...sent };
   if (!('text' in entry)) return { type: 'Announce', ...activity, object: targetPostUrl(source, entry) };
-  const content = html`<p>${linkedText(entry.text, publicUrl)}</p>`.markup;
+  const parts = partsOf(entry);
+  const content = html`<p>${linkedParts(parts, publicUrl)}</p>`.markup;
   const object = {
     type: 'Note',
     id,
@@ -146,7 +156,7 @@ function toActivity(source: ExportSource, entry: Post | ExportedAction): object 
     content,
     ...(entry.language !== null && { contentMap: { [entry.language]: content } }),
     attachment: entry.media?.flatMap((image) => toImageObject(source, image) ?? []) ?? [],
-    tag: textParts(entry.text).flatMap((part) =>
+    tag: parts.flatMap((part) =>
       part.type === 'mention' || part.type === 'hashtag'
         ? { type: part.type === 'mention' ? 'Mention' : 'Hashtag', name: part.text, href: hrefOf(part, publicUrl) }
         : [],

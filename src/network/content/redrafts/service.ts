@@ -17,7 +17,7 @@ interface Original {
   readonly visibility: string;
   /** The packed position of a scheduled post, which the read model forgets. */
   readonly place?: string | undefined;
-  /** The handles that a redraft may mention, if only its mentions could add readers. */
+  /** The keys of the users whom a redraft may mention, if only its mentions could add readers. */
   readonly audience?: readonly string[] | undefined;
 }
 
@@ -38,7 +38,7 @@ export async function expectRedraft(context: Context, { id, channelId, visibilit
 /** The redraft of a channel's post can only reply within that channel. */
 export async function isRedraft(
   context: Context,
-  draft: Content & { readonly handles: readonly string[] },
+  draft: Content & { readonly keys: readonly string[] },
   visibility: string | undefined,
   isReply: boolean,
 ): Promise<boolean> {
@@ -50,7 +50,7 @@ export async function isRedraft(
       from starling.redrafts where user_id = $1 and expires_at > now() and visibility = coalesce($2, visibility) and (channel_id is null or not $3)
         and (audience @> $4 and visibility = $2) is not true
       order by expires_at desc limit ${limits.redraftsComparedMax}`,
-    values: [viewerOf(context), visibility ?? null, isReply, draft.handles],
+    values: [viewerOf(context), visibility ?? null, isReply, draft.keys],
   });
   const originals = await Promise.all(found.flatMap(({ place }) => (place === null ? [] : readOwnContent(context, place))));
   const images = new Set(draft.media?.map(({ id }) => id));

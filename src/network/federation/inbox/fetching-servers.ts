@@ -12,11 +12,11 @@ const waitMs = 3_000;
 /** Remembers the server that has fetched a user's posts, for example after a repost, so that it gets their deletions. */
 export async function noteFetchedPosts(services: FederatingServices, request: PeerRequest, served: Document): Promise<void> {
   const { attributedTo, actor } = documentOf(served['orderedItems']) ?? served;
-  const handle = parseActorUri(services.federation.origin, uriOf(attributedTo ?? actor) ?? '');
-  if (handle === undefined || request.headers['signature'] === undefined) return;
+  const key = parseActorUri(services.federation.origin, uriOf(attributedTo ?? actor) ?? '');
+  if (key === undefined || request.headers['signature'] === undefined) return;
   const noting = services.federation.authenticator
     .identifyServer(services, request)
-    .then((inbox) => recordFetch(services.database, userIdOf(handle, services.namespace), inbox))
+    .then((inbox) => recordFetch(services.database, userIdOf(key, services.namespace), inbox))
     .catch((error: unknown) => services.logger.debug({ reason: String(error) }, 'could not identify the server that fetched a post'));
   await settlesWithin(waitMs, noting, services.clock);
 }

@@ -1,9 +1,9 @@
-import type { Handle } from '../../../platform/handle.ts';
+import type { AccountKey } from '../../../platform/handle.ts';
 import { isTimedId, parseAccountKey } from '../../../events/ids.ts';
 
 // Other servers store these URIs forever, so their form must never change.
 
-export const actorUri = (origin: string, handle: string): string => `${origin}/users/${handle}`;
+export const actorUri = (origin: string, key: AccountKey): string => `${origin}/users/${key}`;
 
 /** The actor that represents the server itself. It signs fetches and forwarded reports. */
 export const serverActorUri = (origin: string): string => `${origin}/actor`;
@@ -17,8 +17,8 @@ export const repliesUri = (origin: string, id: string): string => `${objectUri(o
 
 export const isLocalUri = (origin: string, uri: string): boolean => new URL(uri).origin === origin;
 
-export function parseActorUri(origin: string, uri: string): Handle | undefined {
-  const prefix = actorUri(origin, '');
+export function parseActorUri(origin: string, uri: string): AccountKey | undefined {
+  const prefix = actorUri(origin, '' as AccountKey);
   return uri.startsWith(prefix) ? parseAccountKey(uri.slice(prefix.length)) : undefined;
 }
 

@@ -4,9 +4,11 @@ import type { ExportSource } from '../../model/export/exporter.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import { isInactive } from '../../visibility/accounts-sql.ts';
 import { fullAddress } from '../../../text/addresses.ts';
+import { addressNameSql } from '../../model/sql/address-name.ts';
 
 export interface ExportedUser {
   readonly handle: string;
+  readonly addressName: string;
   readonly name: string;
 }
 
@@ -20,7 +22,7 @@ export function relatedUsers<More = unknown>(
 ): AsyncGenerator<(ExportedUser & More)[]> {
   return readBatches<ExportedUser & More>(
     source,
-    `select relation.place, users.handle, users.name ${moreColumns ? `, ${moreColumns}` : ''}
+    `select relation.place, users.handle, ${addressNameSql} as "addressName", users.name ${moreColumns ? `, ${moreColumns}` : ''}
       from ${live}.${table} relation join ${live}.users on users.id = relation.${other}
       where relation.${own} = $1 and not ${isInactive('users.id')}`,
   );
@@ -33,5 +35,5 @@ export function userLink({ publicUrl }: ExportSource): (user: ExportedUser) => C
 /** A CSV line as Mastodon imports it. A handle needs no quotes and cannot be a formula. */
 export function addressLine({ publicUrl }: ExportSource, otherCells = ''): (user: ExportedUser) => string {
   const { host } = new URL(publicUrl);
-  return ({ handle }) => `${fullAddress(handle, host)}${otherCells}`;
+  return ({ addressName }) => `${fullAddress(addressName, host)}${otherCells}`;
 }

@@ -8,11 +8,13 @@ import { messageTime, type MessageId } from './events.ts';
 import { isReadable } from './queries/rules.ts';
 import { wasSuspended } from './tables.ts';
 import { html } from '../../../platform/html.ts';
-import { linkedText } from '../../model/html/linked-text.ts';
+import { linkedParts } from '../../model/html/linked-text.ts';
 import { createDateFormat, renderPages } from '../../model/export/pages.ts';
 import { readBatches, toLines } from '../../model/export/batches.ts';
 import type { ExportedFile, ExportSource } from '../../model/export/exporter.ts';
 import { toImageObject, renderImage } from '../../model/export/images.ts';
+import { textParts, type TextPart } from '../../../text/text-parts.ts';
+import { textPartsWithAddresses } from '../../../text/addresses.ts';
 
 interface Message {
   readonly id: MessageId;
@@ -57,7 +59,7 @@ export async function* files(source: ExportSource): AsyncGenerator<ExportedFile>
   const render = ({ from, to, at, text, media, contentWarning, change }: Message) =>
     html`<p><bdi dir="ltr">@${from} → ${to.map((handle) => `@${handle}`).join(', ')}</bdi> · ${dateFormat.format(at)}</p>
       ${contentWarning ? html`<p dir="auto"><b>${contentWarning}</b></p>` : []}
-      <p dir="auto">${linkedText(change ? describeChange(change) : text, source.publicUrl)}</p>
+      <p dir="auto">${linkedParts(change ? textParts(describeChange(change)) : partsOf(text, [from, ...to]), source.publicUrl)}</p>
       ${media.map((image) => renderImage(source, image))}`;
   yield* renderPages(source, 'messages', source.t('messages.title'), all(), render);
   const toLine = ({ conversation, at, from, to, text, media, contentWarning, sensitive, liked }: Message) =>
@@ -88,4 +90,11 @@ function toChangeLine({ conversation, at, from, change }: Message): string {
 export async function* images(source: ExportSource): AsyncGenerator<Image> {
   const withMedia = `select place, media::json from ${live}.messages where sender = $1 and media <> '[]'`;
   for await (const rows of readBatches<{ media: Image[] }>(source, withMedia)) yield* rows.flatMap(({ media }) => media);
+}
+
+/** A name outside the conversation is not linked, because it may have passed to another account. */
+function partsOf(text: string, handles: readonly string[]): TextPart[] {
+  return textPartsWithAddresses(text, (name) => handles.includes(name)).map((part) =>
+    part.type === 'mention' && !handles.includes(part.handle) ? { type: 'text', text: part.text } : part,
+  );
 }

@@ -4,7 +4,12 @@ import type { UserRow } from '../rows/user-row.ts';
 
 /** Renders user-written text as HTML with links and line breaks. `siteUrl` has no trailing slash. */
 export function linkedText(text: string, siteUrl: string): Content {
-  return textParts(text).map((part) =>
+  return linkedParts(textParts(text), siteUrl);
+}
+
+/** Like `linkedText`, for a caller that knows which names are mentions. */
+export function linkedParts(parts: readonly TextPart[], siteUrl: string): Content {
+  return parts.map((part) =>
     part.type === 'text'
       ? part.text.split('\n').map((line, index) => [index > 0 && html`<br />`, line])
       : html`<a href="${hrefOf(part, siteUrl)}">${part.text}</a>`,

@@ -1,32 +1,44 @@
-import type { TextPart } from '../../../text/text-parts.ts';
+import { textParts, type TextPart } from '../../../text/text-parts.ts';
 import { html } from '../../../platform/html.ts';
 import { hrefOf } from './linked-text.ts';
-import { addressOfHandle, textPartsWithAddresses } from '../../../text/addresses.ts';
+import { addressOfHandle } from '../../../text/addresses.ts';
 import type { UserRow } from '../rows/user-row.ts';
+import { shownParts } from './mentions.ts';
+import type { MentionedPart, ResolvedName } from '../values/resolved-names.ts';
 
 /** The number of characters of a URL that apps display. */
 const linkShownMax = 30;
 
 const escape = (text: string) => (/[&<>"']/.test(text) ? html`${text}`.markup : text);
 
+/** The users whom a text may link to. */
+export interface Mentions {
+  readonly users: readonly UserRow[];
+  readonly resolvedNames?: readonly ResolvedName[] | undefined;
+  /** Replaces a local user's handle and profile URL. */
+  readonly linkTo?: (user: UserRow) => { readonly name: string; readonly url: string };
+}
+
+export const noMentions: Mentions = { users: [] };
+
 /**
- * Converts plain text to HTML, with the classes that apps use to find mentions, hashtags and links. If `mentioned` is given, only
- * those users are linked.
+ * Converts plain text to HTML, with the classes that apps use to find mentions, hashtags and links. Without `mentions`, every name links to
+ * whoever has it when the link is opened.
  */
-export function textToHtml(text: string, root: string, mentioned?: readonly UserRow[]): string {
+export function textToHtml(text: string, root: string, mentions?: Mentions): string {
   if (text === '') return '';
-  const find = (handle: string): UserRow | undefined => mentioned?.find((user) => user.handle === handle);
-  const parts = textPartsWithAddresses(text.trim(), (handle) => find(handle) !== undefined).map((part) => {
+  const split: MentionedPart[] = mentions ? shownParts(text.trim(), mentions.users, mentions.resolvedNames) : textParts(text.trim());
+  const parts = split.map((part) => {
     if (part.type !== 'mention') return part.type === 'text' ? escape(part.text) : renderAnchor(part, root);
-    const user = find(part.handle);
-    return mentioned && !user ? escape(part.text) : renderAnchor(part, root, user?.remote?.url);
+    const link = part.user && !part.user.remote ? mentions?.linkTo?.(part.user) : undefined;
+    return link ? renderAnchor({ ...part, handle: link.name }, root, link.url) : renderAnchor(part, root, part.user?.remote?.url);
   });
   return `<p>${parts.join('').replaceAll(/\r?\n((?:\r?\n)*)/g, (_, more) => (more ? '</p><p>' : '<br />'))}</p>`;
 }
 
 /** Like `textToHtml`, for a single line without a paragraph around it. */
-export function lineToHtml(line: string, root: string, mentioned?: readonly UserRow[]): string {
-  return textToHtml(line, root, mentioned).slice('<p>'.length, -'</p>'.length);
+export function lineToHtml(line: string, root: string, mentions?: Mentions): string {
+  return textToHtml(line, root, mentions).slice('<p>'.length, -'</p>'.length);
 }
 
 /** A fallback link for apps without quote support. Other apps hide it by its class. */

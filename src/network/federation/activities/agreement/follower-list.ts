@@ -16,12 +16,12 @@ export async function getFollowersOn(
   host: string,
   page: number,
 ): Promise<Document | undefined> {
-  const handle = parseAccountKey(name);
-  if (handle === undefined || !Number.isSafeInteger(page) || page < 1) return undefined;
+  const key = parseAccountKey(name);
+  if (key === undefined || !Number.isSafeInteger(page) || page < 1) return undefined;
   await waitForLogTail(services);
   // An account that is unknown or local-only has no followers there, and saying so ends the follows that the server still counts.
-  const followers = await listFollowersOn(services.database, userIdOf(handle, services.namespace), host);
-  const first = followerSyncUri(actorUri(services.federation.origin, handle));
+  const followers = await listFollowersOn(services.database, userIdOf(key, services.namespace), host);
+  const first = followerSyncUri(actorUri(services.federation.origin, key));
   return {
     id: page === 1 ? first : `${first}/${page}`,
     type: page === 1 ? 'OrderedCollection' : 'OrderedCollectionPage',

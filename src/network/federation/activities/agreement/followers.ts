@@ -17,7 +17,7 @@ import { contextFor, type FederatingServices } from '../../server/services.ts';
 import { sendCommand } from '../../../../gateway/send-command.ts';
 import { followChange, relationPublisher } from '../../delivery/ledger/publisher.ts';
 import { userIdOf, type UserId } from '../../../../events/ids.ts';
-import type { Handle } from '../../../../platform/handle.ts';
+import type { AccountKey } from '../../../../platform/handle.ts';
 import { enqueueActivities } from '../../delivery/outbox/enqueue.ts';
 import { limits } from '../../../../config/limits.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
@@ -50,7 +50,7 @@ export async function checkFollowerDigest(
   if (stated?.collectionId !== actor.followersUri || !haveSameOrigin(stated.url, actor.uri)) return;
   if (!readSignature(request, services.clock.now()).covered.includes(followerSyncHeader)) return;
   const followers = (await readFollowers(services, actor)).filter(({ isPending }) => !isPending);
-  if (digestFollowers(followers.map(({ handle }) => actorUri(services.federation.origin, handle))) === stated.digest) return;
+  if (digestFollowers(followers.map(({ key }) => actorUri(services.federation.origin, key))) === stated.digest) return;
   if (!mayCorrect(services, actor)) throw new ActivityRefused(429, 'The followers of too many accounts are being synchronized.');
   await syncFollowers(services, actor, stated).catch((error: unknown) => {
     if (isTemporary(error) && followers.length > 0) throw error;
@@ -66,18 +66,17 @@ export async function syncFollowers(services: FederatingServices, actor: RemoteA
   // A follow that begins during the fetch may be missing from its result.
   const before = await readFollowers(services, actor);
   const uris = await fetchFollowers(services, actor, stated?.url ?? followerSyncUri(actor.uri));
-  const counted = new Set<string>(uris.flatMap((uri) => parseActorUri(services.federation.origin, uri) ?? []));
+  const counted = new Set(uris.flatMap((uri) => parseActorUri(services.federation.origin, uri) ?? []));
 
   const context = contextFor(services, null);
-  for (const { id: followerId, handle, isPending, isSending } of before) {
-    if (counted.has(handle) && isPending && !isSending)
-      await sendCommand(context, { type: 'AcceptFollower', followerId }, null, actor.userId);
-    if (!counted.has(handle) && !isPending) await sendCommand(context, { type: 'RemoveFollower', followerId }, null, actor.userId);
+  for (const { id: followerId, key, isPending, isSending } of before) {
+    if (counted.has(key) && isPending && !isSending) await sendCommand(context, { type: 'AcceptFollower', followerId }, null, actor.userId);
+    if (!counted.has(key) && !isPending) await sendCommand(context, { type: 'RemoveFollower', followerId }, null, actor.userId);
   }
-  for (const { handle } of await readFollowers(services, actor)) counted.delete(handle);
+  for (const { key } of await readFollowers(services, actor)) counted.delete(key);
   const undoes = [...counted]
     .filter(() => mayCorrect(services, actor))
-    .map((handle) => followChange(userIdOf(handle as Handle, services.namespace), actor.userId, false));
+    .map((key) => followChange(userIdOf(key, services.namespace), actor.userId, false));
   await enqueueActivities(services, relationPublisher, ...undoes);
 }
 
@@ -86,7 +85,7 @@ const mayCorrect = ({ federation }: FederatingServices, { uri }: RemoteActor): b
 
 interface Follower {
   readonly id: UserId;
-  readonly handle: string;
+  readonly key: AccountKey;
   readonly isPending: boolean;
   /** The request has not reached the server, which may therefore still count an earlier follow. */
   readonly isSending: boolean;
@@ -94,7 +93,7 @@ interface Follower {
 
 async function readFollowers(services: FederatingServices, { userId, uri }: RemoteActor): Promise<Follower[]> {
   await waitForLogTail(services);
-  const text = `select users.id, handle, is_pending as "isPending", is_pending and (
+  const text = `select users.id, user_key as key, is_pending as "isPending", is_pending and (
         pairs.place > (select place from starling.federation_checkpoints where log_id = $3)
         or exists (select from starling.federation_deliveries where host = $2 and sender = follower and publisher = 'relation')) as "isSending"
     from (select follower, place, false as is_pending from ${live}.follows where followee = $1

@@ -1,13 +1,14 @@
 import { toIsoTime } from '../../../../platform/iso-time.ts';
 import { findPrivacySettings } from '../../../identity/privacy/queries.ts';
 import { lineToHtml, textToHtml } from '../../../model/html/text-html.ts';
-import { profileUrl, type UserRow } from '../../../model/rows/user-row.ts';
+import { keyOf, type UserRow } from '../../../model/rows/user-row.ts';
 import type { Document } from '../../protocol/document.ts';
 import { actorUri, keyUri, serverActorUri } from '../../protocol/local-uris.ts';
 import { contextFor, type FederatingServices, type Federation } from '../../server/services.ts';
 import { writeAttachment } from './attachments.ts';
 import { findAliases } from '../moves/queries.ts';
 import { serverActorName } from '../../../../text/handles.ts';
+import { federatedProfileUrl, findAddressName } from '../../server/address-names.ts';
 
 export function writeEndpoints({ origin, publicKeyPem }: Federation, id: string): Document {
   return {
@@ -32,8 +33,9 @@ export function writeServerActor({ federation }: FederatingServices): Document {
 
 export async function writeActor(services: FederatingServices, user: UserRow): Promise<Document> {
   const { origin } = services.federation;
-  const id = actorUri(origin, user.handle);
-  const [locked, privacy, aliases, target, icon, image] = await Promise.all([
+  const id = actorUri(origin, keyOf(user));
+  const [addressName, locked, privacy, aliases, target, icon, image] = await Promise.all([
+    findAddressName(services, user),
     contextFor(services, null).loaders.relations.flag(user.id, 'locked'),
     findPrivacySettings(services.database, user.id),
     findAliases(services.database, user.id),
@@ -44,10 +46,10 @@ export async function writeActor(services: FederatingServices, user: UserRow): P
   return {
     ...writeEndpoints(services.federation, id),
     type: user.bot ? 'Service' : 'Person',
-    preferredUsername: user.handle,
+    preferredUsername: addressName,
     name: user.name,
     summary: textToHtml(user.bio, origin),
-    url: profileUrl(origin, user),
+    url: federatedProfileUrl(origin, user),
     published: toIsoTime(user.createdAt),
     followers: `${id}/followers`,
     following: `${id}/following`,

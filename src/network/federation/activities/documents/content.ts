@@ -8,8 +8,9 @@ import type { FederatingServices } from '../../server/services.ts';
 import { writeAudience, type Audience } from '../../protocol/vocabulary/audience.ts';
 import { writeSummary } from '../../protocol/vocabulary/content-warning.ts';
 import { writeAttachment } from './attachments.ts';
+import { federatedProfileUrl, findAddressName } from '../../server/address-names.ts';
 
-export interface Content extends Pick<PostRow, 'text' | 'contentWarning' | 'sensitive' | 'media'> {
+export interface Content extends Pick<PostRow, 'text' | 'contentWarning' | 'sensitive' | 'media' | 'resolvedNames'> {
   readonly author: UserRow;
   readonly audience: Audience;
   /** Each gets a Mention tag, without which other servers notify nobody. */
@@ -19,11 +20,13 @@ export interface Content extends Pick<PostRow, 'text' | 'contentWarning' | 'sens
 /** The properties that posts and direct messages share. */
 export async function writeContent(services: FederatingServices, content: Content): Promise<Document & { readonly content: string }> {
   const { origin } = services.federation;
-  const { text, audience, addressees, media = [] } = content;
+  const { text, audience, addressees, resolvedNames, media = [] } = content;
   const author = uriOfUser(origin, content.author);
   const isRestricted = audience === 'followers' || audience === 'direct';
-  const nameOf = ({ handle, remote }: UserRow): string =>
-    remote ? `@${remoteAddressOf({ handle, remote })}` : `@${handle}@${hostOf(origin)}`;
+  const names = new Map(await Promise.all(addressees.map(async (user) => [user, await findAddressName(services, user)] as const)));
+  const nameOf = (user: UserRow): string => (user.remote ? `@${remoteAddressOf(user)}` : `@${names.get(user)}@${hostOf(origin)}`);
+  // Misskey finds the user by the label of the link.
+  const linkTo = (user: UserRow) => ({ name: names.get(user)!, url: federatedProfileUrl(origin, user) });
   return {
     type: 'Note',
     attributedTo: author,
@@ -34,7 +37,7 @@ export async function writeContent(services: FederatingServices, content: Conten
     ),
     summary: content.contentWarning ? writeSummary(content.contentWarning) : undefined,
     sensitive: content.sensitive,
-    content: textToHtml(text, origin, addressees),
+    content: textToHtml(text, origin, { users: addressees, resolvedNames, linkTo }),
     attachment: await Promise.all(media.map((image) => writeAttachment(services, image, isRestricted))),
     tag: [
       ...addressees.map((user) => ({ type: 'Mention', href: uriOfUser(origin, user), name: nameOf(user) })),

@@ -11,6 +11,7 @@ import { writeContent } from './content.ts';
 import type { Document } from '../../protocol/document.ts';
 import { objectUri } from '../../protocol/local-uris.ts';
 import { contextFor, type FederatingServices } from '../../server/services.ts';
+import { resolveNamesAmong } from '../../../model/html/mentions.ts';
 
 /** Writes a local user's direct message, if `reader` has it. It is addressed to those who received it. `host` is the server that gets it. */
 export async function writeMessage(
@@ -23,13 +24,14 @@ export async function writeMessage(
   if (message === undefined || message.remote || message.change || (await isLocalOnly(services, message.sender.id))) return undefined;
   const { users } = contextFor(services, null).loaders;
   const recipients = await findRecipients(services.database, id);
-  const addressees = await Promise.all(recipients.map((user) => users.load(user)));
+  const addressees = (await Promise.all(recipients.map((user) => users.load(user)))).filter((user) => user !== null);
   return {
     ...(await writeContent(services, {
       ...message,
       author: message.sender,
       audience: 'direct',
-      addressees: addressees.filter((user) => user !== null),
+      addressees,
+      resolvedNames: await resolveNamesAmong(services, message.text, addressees),
     })),
     id: objectUri(services.federation.origin, id),
     published: toIsoTime(message.createdAt),

@@ -2,10 +2,10 @@ import type { UserId } from '../../../../events/ids.ts';
 import { listPinnedPosts } from '../../../content/pins/service.ts';
 import { getUserTimeline } from '../../../feeds/timelines/service.ts';
 import { isLocalOnly } from '../../../identity/privacy/reach.ts';
-import { findPost } from '../../../model/lookups.ts';
+import { findPost, findRegistered, readUserId } from '../../../model/lookups.ts';
 import { parsePostId } from '../../../model/values/post-id.ts';
 import type { PostRow } from '../../../model/rows/post-row.ts';
-import type { UserRow } from '../../../model/rows/user-row.ts';
+import { keyOf, type UserRow } from '../../../model/rows/user-row.ts';
 import { actorUri } from '../../protocol/local-uris.ts';
 import { findFederatedUser, findSuspendedUser, wasDeletedUser } from '../../server/local-users.ts';
 import { contextFor, type FederatingServices } from '../../server/services.ts';
@@ -28,16 +28,23 @@ export type Served = Document | 'gone' | 'hidden' | 'held' | undefined;
 
 const outboxSize = 20;
 
-export async function getActor(services: FederatingServices, name: string): Promise<Document | 'gone' | undefined> {
-  const user = await findFederatedUser(services, name);
+export async function getActor(services: FederatingServices, key: string): Promise<Document | 'gone' | undefined> {
+  const user = await findFederatedUser(services, key);
   if (user) return writeActor(services, user);
-  return (await wasDeletedUser(services, name)) ? 'gone' : writeSuspendedActor(services, name);
+  return (await wasDeletedUser(services, key)) ? 'gone' : writeSuspendedActor(services, key);
 }
 
 /** Like `getActor`, for a server that may be verifying an activity. */
-export async function getFetchedActor(services: FederatingServices, name: string, userAgent: string | undefined): Promise<Served> {
-  const actor = await getActor(services, name);
-  return typeof actor === 'object' ? actor : ((await writeDepartingActor(services, name, userAgent)) ?? actor);
+export async function getFetchedActor(services: FederatingServices, key: string, userAgent: string | undefined): Promise<Served> {
+  const actor = await getActor(services, key);
+  return typeof actor === 'object' ? actor : ((await writeDepartingActor(services, key, userAgent)) ?? actor);
+}
+
+/** Like `getFetchedActor`, for the handle in a profile's URL. */
+export async function getActorByHandle(services: FederatingServices, handle: string, userAgent: string | undefined): Promise<Served> {
+  const id = await readUserId(handle, services);
+  const [key] = await findRegistered(services, id ? [id] : []);
+  return key && getFetchedActor(services, key, userAgent);
 }
 
 export const collectionNames = ['outbox', 'featured', 'followers', 'following'] as const;
@@ -45,13 +52,13 @@ export const collectionNames = ['outbox', 'featured', 'followers', 'following'] 
 /** Followers and followed users are given as numbers only. Posts are listed only if everyone can see them. */
 export async function getCollection(
   services: FederatingServices,
-  name: string,
+  key: string,
   collection: (typeof collectionNames)[number],
   reader: UserId | null,
 ): Promise<Served> {
-  const user = await findFederatedUser(services, name);
-  if (user === undefined) return (await findSuspendedUser(services, name)) && 'hidden';
-  const head = { id: `${actorUri(services.federation.origin, user.handle)}/${collection}`, type: 'OrderedCollection' };
+  const user = await findFederatedUser(services, key);
+  if (user === undefined) return (await findSuspendedUser(services, key)) && 'hidden';
+  const head = { id: `${actorUri(services.federation.origin, keyOf(user))}/${collection}`, type: 'OrderedCollection' };
   if (collection === 'followers') return { ...head, totalItems: user.followerCount };
   if (collection === 'following') return { ...head, totalItems: user.followingCount };
 

@@ -15,6 +15,7 @@ import { ignoreFetchFailure, isTemporary } from '../../delivery/tasks/task.ts';
 import { isPost, readAuthor, readNote, type Note } from '../../protocol/vocabulary/note.ts';
 import { savePostCounts } from '../../stores/remote-content/save-counts.ts';
 import { withKnownAudience } from './unaddressed.ts';
+import type { AccountKey } from '../../../../platform/handle.ts';
 
 /** The posts that one task or search may still fetch. It also ends cycles. */
 export interface Budget extends FetchOptions {
@@ -74,7 +75,7 @@ export async function findMissingReferences(services: FederatingServices, { audi
 
 /** A followers-only post is served only to a request that a follower has signed. */
 export async function signedByFollower({ database, federation }: FederatingServices, author: UserId): Promise<FetchOptions> {
-  const text = `select handle from ${live}.follows join ${live}.users on users.id = follower where followee = $1 and not ${isInactive('users.id')} limit 1`;
-  const [follower] = await database.query<{ handle: string }>({ text, values: [author] });
-  return follower ? { signedBy: actorUri(federation.origin, follower.handle) } : {};
+  const text = `select user_key as key from ${live}.follows join ${live}.users on users.id = follower where followee = $1 and not ${isInactive('users.id')} limit 1`;
+  const [follower] = await database.query<{ key: AccountKey }>({ text, values: [author] });
+  return follower ? { signedBy: actorUri(federation.origin, follower.key) } : {};
 }

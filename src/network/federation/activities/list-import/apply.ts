@@ -8,6 +8,7 @@ import { parseAccountInput } from '../../../model/lookups.ts';
 import { resolveAddress } from '../../stores/actors/resolve.ts';
 import { contextFor, type FederatingServices } from '../../server/services.ts';
 import type { Entry, FailureReason, Outcome } from './queries.ts';
+import { findAddressOwner } from '../../server/address-names.ts';
 
 const actions = {
   FOLLOWS: { change: followUser, existing: ['follows', 'requested'] },
@@ -27,8 +28,10 @@ export async function applyEntry(services: FederatingServices, { userId, kind, a
   if (parsed === undefined) return 'INVALID';
   const [context, { change, existing }] = [contextFor(services, userId), actions[kind]];
   if (await checkFederates(context, 'address')) return 'NOT_ALLOWED';
-  const knownId = await findActiveOrSuspended(parsed, context);
-  const handle = knownId === undefined && isRemoteHandle(parsed) ? (await resolveAddress(services, parsed)).handle : parsed;
+  const wanted = isRemoteHandle(parsed) ? parsed : (await findAddressOwner(contextFor(services, null), parsed))?.id;
+  const knownId = wanted && (await findActiveOrSuspended(wanted, context));
+  if (knownId === undefined && !isRemoteHandle(parsed)) return 'NOT_FOUND';
+  const handle = knownId ?? (await resolveAddress(services, parsed)).userId;
   context.loaders.users.clearAll();
 
   // Importing a list again must not use up the rate limit.

@@ -1,5 +1,5 @@
 import { limits } from '../../../../config/limits.ts';
-import { userIdOf } from '../../../../events/ids.ts';
+import { nameIdOf } from '../../../../events/ids.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import { apiError, badUserInput } from '../../../../gateway/errors.ts';
 import { serverMessage } from '../../../../i18n/server-message.ts';
@@ -51,7 +51,7 @@ export function createLookups(services: FederatingServices): Fediverse {
     },
 
     async findAccount(context, handle) {
-      const known = await context.loaders.users.load(userIdOf(handle, services.namespace));
+      const known = await context.loaders.users.load(nameIdOf(handle, services.namespace));
       if (known || !isFederating(services) || !admit(context)) return known ?? undefined;
       const resolving = resolveAddress(services, handle).catch(ignoreFetchFailure);
       resolving.catch(() => undefined);

@@ -8,12 +8,14 @@ import type { Result } from '../../../model/result.ts';
 import type { RemoteActor } from '../../stores/actors/actor.ts';
 import { resolveActor } from '../../stores/actors/resolve.ts';
 import { findObject, findRemoteObjects, remoteObjectId, type KnownObject } from '../../stores/objects/queries.ts';
-import { findLocalAddressees } from '../../stores/actors/mentions.ts';
+import { findLocalAddressees, resolveNoteNames } from '../../stores/actors/mentions.ts';
 import { isLocalUri } from '../../protocol/local-uris.ts';
 import { remoteContext, type FederatingServices } from '../../server/services.ts';
 import { ignoreFetchFailure } from '../../delivery/tasks/task.ts';
 import type { Note } from '../../protocol/vocabulary/note.ts';
 import { findActor } from '../../stores/actors/queries.ts';
+import { keyOf } from '../../../model/rows/user-row.ts';
+import { withCurrentHandles } from '../../../model/html/mentions.ts';
 
 const othersMax = limits.conversationPeopleMax - 1;
 
@@ -36,7 +38,9 @@ const newestOf = (versions: readonly KnownObject[]): number => Math.max(0, ...ve
 /** If the recipients cannot form one conversation, because they are too many or one blocks the sender, each gets a copy. */
 async function deliver(services: FederatingServices, context: Context, note: Note, stored: readonly KnownObject[]): Promise<void> {
   const { language: _language, ...details } = note.details;
-  const locals = (await findLocalAddressees(services, note)).map(({ handle }) => handle);
+  const locals = await findLocalAddressees(services, note);
+  // A message does not store what its names stand for.
+  const text = withCurrentHandles(note.text, locals, await resolveNoteNames(services, note, locals));
   const parent = note.parentUri === undefined ? undefined : await findObject(services, note.parentUri);
   const mentioned = await Promise.all((note.mentionedAtHome ?? []).map((uri) => findActor(services.database, uri)));
   const idOf = (copy: string): string =>
@@ -46,21 +50,21 @@ async function deliver(services: FederatingServices, context: Context, note: Not
     receiveMessage(context, to, {
       ...details,
       messageId: parseMessageId(idOf(copy))!,
-      text: note.text,
+      text,
       isReply: note.parentUri !== undefined && copy === '',
       mentioned: mentioned.flatMap((actor) => actor?.userId ?? []),
       ...(parent && { inReplyTo: parent.id }),
     });
   // A duplicate must take the same path as the original, even if a block has begun or ended since.
   if (locals.length === 0 || isStored('')) return;
-  const mayShare = note.addressees.length <= othersMax && !locals.some(isStored);
-  if (mayShare && (await send([...locals, ...(await findRemoteRecipients(services, note))], '')).ok) return;
-  for (const handle of locals) await send([handle], handle);
+  const mayShare = note.addressees.length <= othersMax && !locals.map(keyOf).some(isStored);
+  if (mayShare && (await send([...locals.map(({ id }) => id), ...(await findRemoteRecipients(services, note))], '')).ok) return;
+  for (const user of locals) await send([user.id], keyOf(user));
 }
 
 /** A recipient whose server does not respond is left out, so replies reach fewer people, never more. */
 async function findRemoteRecipients(services: FederatingServices, { addressees }: Note): Promise<string[]> {
   const uris = addressees.filter((uri) => !isLocalUri(services.federation.origin, uri));
   const actors = await Promise.all(uris.map((uri) => resolveActor(services, uri).catch(ignoreFetchFailure)));
-  return actors.flatMap((actor) => (actor && !actor.isSuspended ? actor.handle : []));
+  return actors.flatMap((actor) => (actor && !actor.isSuspended ? actor.userId : []));
 }

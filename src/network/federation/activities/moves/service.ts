@@ -1,4 +1,4 @@
-import { userIdOf } from '../../../../events/ids.ts';
+import { nameIdOf } from '../../../../events/ids.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import { apiError, badUserInput } from '../../../../gateway/errors.ts';
 import { sendCommand } from '../../../../gateway/send-command.ts';
@@ -41,7 +41,7 @@ export async function removeAlias(context: Context, input: OtherUserInput): Prom
   viewerOf(context);
   const handle = parseAccountInput(input.handle);
   if (handle === undefined) return fail('user-not-found', 'handle');
-  const aliasId = userIdOf(handle, context.services.namespace);
+  const aliasId = nameIdOf(handle, context.services.namespace);
   return toResult(await sendCommand(context, { type: 'RemoveAlias', aliasId }, input.commandId), 'handle');
 }
 

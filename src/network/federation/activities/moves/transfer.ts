@@ -39,29 +39,29 @@ export const transferTask: Task<Move & { readonly userId: UserId }> = {
   },
 };
 
-async function copyBlockAndMute(context: Context, source: UserRow, { id, handle }: UserRow): Promise<void> {
+async function copyBlockAndMute(context: Context, source: UserRow, { id }: UserRow): Promise<void> {
   const { loaders, services } = context;
   const [old, current] = await Promise.all([loaders.relations.load(source.id), loaders.relations.load(id)]);
   // Someone who already follows the new account has made their choice about it.
   if (current.follows) return;
-  if (old.blocks) await blockUser(context, { handle });
+  if (old.blocks) await blockUser(context, { handle: id });
   if (!old.mutes || current.mutes) return;
   const until = await getMuteExpiry(context, source.id);
-  await muteUser(context, { handle, seconds: until && Math.max(muteSecondsMin, Math.floor((until - services.clock.now()) / 1_000)) });
+  await muteUser(context, { handle: id, seconds: until && Math.max(muteSecondsMin, Math.floor((until - services.clock.now()) / 1_000)) });
 }
 
-async function copyNote(context: Context, source: UserRow, { id, handle }: UserRow): Promise<void> {
+async function copyNote(context: Context, source: UserRow, { id }: UserRow): Promise<void> {
   const text = await getPrivateNote(context, source.id);
-  if (text !== null && (await getPrivateNote(context, id)) === null) await setPrivateNote(context, { handle, text });
+  if (text !== null && (await getPrivateNote(context, id)) === null) await setPrivateNote(context, { handle: id, text });
 }
 
 /** The old follow ends last, so that an interrupted transfer resumes. It stays if the user cannot follow the new account. */
-async function moveFollow(context: Context, source: UserRow, { id, handle }: UserRow): Promise<void> {
+async function moveFollow(context: Context, source: UserRow, { id }: UserRow): Promise<void> {
   const options = await getFollowOptions(context, source.id);
-  if (options === null || !(await followUser(context, { handle })).ok) return;
-  if (Object.values(options).includes(true)) await setFollowOptions(context, { handle, ...options });
+  if (options === null || !(await followUser(context, { handle: id })).ok) return;
+  if (Object.values(options).includes(true)) await setFollowOptions(context, { handle: id, ...options });
   // `addToList` would refuse a pending follow. A list shows the member only after the follow is accepted.
   for (const listId of await findListsWithMember(context.services.database, viewerOf(context), source.id))
     await sendCommand(context, { type: 'AddToList', listId, memberId: id }, null);
-  await unfollowUser(context, { handle: source.handle });
+  await unfollowUser(context, { handle: source.id });
 }

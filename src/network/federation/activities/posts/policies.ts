@@ -53,8 +53,8 @@ async function resolveRule(services: FederatingServices, author: RemoteActor, { 
 
 async function findUsers({ federation, database, namespace }: FederatingServices, uris: readonly string[]): Promise<UserId[]> {
   const find = async (uri: string): Promise<UserId | undefined> => {
-    const handle = parseActorUri(federation.origin, uri);
-    return handle ? userIdOf(handle, namespace) : (await findActor(database, uri))?.userId;
+    const key = parseActorUri(federation.origin, uri);
+    return key ? userIdOf(key, namespace) : (await findActor(database, uri))?.userId;
   };
   return (await Promise.all(uris.map(find))).filter((id) => id !== undefined);
 }

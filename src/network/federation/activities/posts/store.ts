@@ -1,6 +1,6 @@
 import { userIdOf } from '../../../../events/ids.ts';
 import { sendCommand } from '../../../../gateway/send-command.ts';
-import type { Handle } from '../../../../platform/handle.ts';
+import type { AccountKey } from '../../../../platform/handle.ts';
 import { receiveEdit, type EditOutcome } from '../../../content/edits/service/receive.ts';
 import type { PostDetails } from '../../../content/posts/details.ts';
 import { receivePost, type ReceivedPost } from '../../../content/posts/service/receive.ts';
@@ -95,7 +95,7 @@ async function storePost(
   const context = remoteContext(services, author);
   const { uri, publishedAt } = note.details.remote;
   const postId = remoteObjectId(author.userId, expiredId ?? uri);
-  const [mentions, parent, { quote, holdsQuote }] = await Promise.all([
+  const [mentioned, parent, { quote, holdsQuote }] = await Promise.all([
     findMentions(services, note),
     findParent(services, author, note),
     linkQuote(services, context, note),
@@ -105,7 +105,7 @@ async function storePost(
     ...(note.audience !== 'public' && { visibility: note.audience === 'unlisted' ? 'unlisted' : 'followers' }),
     ...(quote && { quote }),
     ...(note.question && { poll: note.question.poll }),
-    mentions,
+    ...mentioned,
   };
   const text = textWithQuote(note, quote !== undefined);
   const history = arrival === 'fetched' ? { publishedAt: publishedAt! } : undefined;
@@ -168,6 +168,6 @@ async function findParent(services: FederatingServices, author: RemoteActor, not
   // If the guess is right and the parent arrives later, it gets this id. Otherwise the post counts as a reply to a stranger.
   const likelyAuthor = [...addressees, author.uri].find((each) => haveSameOrigin(each, parentUri));
   const known = likelyAuthor === undefined ? undefined : await findActor(services.database, likelyAuthor);
-  const authorId = known?.userId ?? userIdOf('@' as Handle, services.namespace);
+  const authorId = known?.userId ?? userIdOf('@' as AccountKey, services.namespace);
   return { postId: remoteObjectId(authorId, parentUri), authorId, isLocal: false };
 }

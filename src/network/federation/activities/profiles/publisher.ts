@@ -6,6 +6,9 @@ import { parseActorUri } from '../../protocol/local-uris.ts';
 
 const profileEvents: ReadonlySet<EventType> = new Set([
   'ProfileChanged',
+  'HandleChanged',
+  // The forgotten handle may have been the address name.
+  'HandleForgotten',
   'AccountUnlocked',
   'AliasAdded',
   'AliasRemoved',

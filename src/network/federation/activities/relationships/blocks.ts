@@ -3,6 +3,7 @@ import { findActiveOrSuspended } from '../../../graph/relationships/suspended.ts
 import type { Reversible } from '../../delivery/ledger/reversible.ts';
 import { parseActorUri } from '../../protocol/local-uris.ts';
 import { contextFor } from '../../server/services.ts';
+import { idOfKey } from '../../server/local-users.ts';
 
 export const block: Reversible = {
   kind: 'Block',
@@ -10,8 +11,8 @@ export const block: Reversible = {
   isExclusive: true,
   // A user who is suspended or local-only may return, and the Block is not sent again.
   async findTarget(services, uri) {
-    const handle = parseActorUri(services.federation.origin, uri);
-    return handle && (await findActiveOrSuspended(handle, contextFor(services, null))) ? handle : undefined;
+    const key = parseActorUri(services.federation.origin, uri);
+    return key && (await findActiveOrSuspended(idOfKey(services, key)!, contextFor(services, null))) ? key : undefined;
   },
-  set: (context, handle, isOn) => (isOn ? blockUser : unblockUser)(context, { handle }),
+  set: (context, key, isOn) => (isOn ? blockUser : unblockUser)(context, { handle: idOfKey(context.services, key)! }),
 };

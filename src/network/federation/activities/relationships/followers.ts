@@ -12,8 +12,9 @@ import { enqueueActivities } from '../../delivery/outbox/enqueue.ts';
 import type { Outgoing, Publisher } from '../../delivery/outbox/publisher.ts';
 import { uriOf, withoutFragment } from '../../protocol/document.ts';
 import { parseActorUri } from '../../protocol/local-uris.ts';
-import { findFederatedUserByUri } from '../../server/local-users.ts';
+import { findFederatedUserByUri, idOfKey, readKey } from '../../server/local-users.ts';
 import { isFollowWithdrawn } from './withdrawn-follows.ts';
+import { keyOf } from '../../../model/rows/user-row.ts';
 
 // Remote users who follow local ones.
 
@@ -23,7 +24,7 @@ export const follow: Reversible = {
   isExclusive: true,
   findTarget: async ({ federation }, uri) => parseActorUri(federation.origin, uri),
   isWithdrawn: isFollowWithdrawn,
-  set: (context, handle, isOn) => (isOn ? followUser : unfollowUser)(context, { handle }),
+  set: (context, key, isOn) => (isOn ? followUser : unfollowUser)(context, { handle: idOfKey(context.services, key)! }),
 };
 
 /** Every Follow is answered, even a repeated one, because the first answer may have been lost. */
@@ -34,7 +35,7 @@ export const handleFollow: ActivityHandler = async (incoming) => {
   const followee = await findFederatedUserByUri(services, uriOf(activity['object']));
   if (followee === undefined) return true;
   const [actor, { uri, published }] = [await incoming.ensureActor(), identify(incoming)];
-  await perform(services, follow, { actor, uri, published, target: followee.handle });
+  await perform(services, follow, { actor, uri, published, target: keyOf(followee) });
   await enqueueActivities(services, answerPublisher, answer(followee.id, actor.userId, uri));
   return true;
 };
@@ -89,10 +90,9 @@ export const answerPublisher: Publisher<AnswerJob> = {
   async remember({ event, user }, services) {
     if (event.type !== 'UserFollowed' && event.type !== 'UserUnfollowed') return;
     const follower = await findActorById(services.database, user);
-    const text = `select handle from ${live}.users where id = $1`;
-    const [followee] = follower ? await services.database.query<{ handle: string }>({ text, values: [event.followeeId] }) : [];
-    if (!follower || !followee) return;
-    const subject = { userId: user, kind: follow.kind, target: followee.handle };
+    const target = follower && (await readKey(services.database, event.followeeId));
+    if (!follower || !target) return;
+    const subject = { userId: user, kind: follow.kind, target };
     await rememberRelation(
       services.database,
       { actorUri: follower.uri, uri: unknownFollowUri(follower.uri) },

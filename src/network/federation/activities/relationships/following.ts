@@ -28,10 +28,10 @@ export const handleFollowAnswer: ActivityHandler = async ({ services, activity, 
   const [uri, embedded] = [uriOf(activity['object']), documentOf(activity['object'])];
   if (known === undefined || (embedded?.['type'] && !hasType(embedded, 'Follow'))) return false;
   const actorUri = uriOf(embedded?.['actor']) ?? uri?.split('/activities/')[0] ?? '';
-  const handle = parseActorUri(services.federation.origin, actorUri);
-  if (handle === undefined) return false;
+  const key = parseActorUri(services.federation.origin, actorUri);
+  if (key === undefined) return false;
   const { database } = services;
-  const subject = { userId: userIdOf(handle, services.namespace), kind: 'Follow', target: known.userId };
+  const subject = { userId: userIdOf(key, services.namespace), kind: 'Follow', target: known.userId };
   // Servers also accept and reject likes, reposts and quotes by their id.
   if (!embedded?.['type'] && !(uri && (await isAbout(database, { actorUri, uri }, subject)))) return false;
 
@@ -49,7 +49,7 @@ export const handleFollowAnswer: ActivityHandler = async ({ services, activity, 
   if (isLate && (!isAccepted || (await approvesManually(services, known.userId)))) return true;
   const context = remoteContext(services, known);
   if (isAccepted && !(await context.loaders.relations.load(subject.userId)).requestedBy) return true;
-  const result = await (isAccepted ? acceptFollower : removeFollower)(context, { handle, commandId });
+  const result = await (isAccepted ? acceptFollower : removeFollower)(context, { handle: subject.userId, commandId });
   // A suspended account accepts no commands, so the follower ends the follow.
   if (!isAccepted && !result.ok)
     await sendCommand(contextFor(services, null), { type: 'UnfollowUser', followeeId: known.userId }, commandId, subject.userId);

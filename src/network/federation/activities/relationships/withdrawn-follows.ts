@@ -12,14 +12,14 @@ import type { ActivityHandler } from '../../stores/actors/incoming.ts';
 const requestPath = /^\/follows\/\w+$/;
 const pairPath = /^\/follows\/\w+\/\w+$/;
 
-const unfollowOf = (actorUri: string, handle: string): ActivityRef => ({ actorUri, uri: `unfollow ${handle}` });
+const unfollowOf = (actorUri: string, key: string): ActivityRef => ({ actorUri, uri: `unfollow ${key}` });
 
 /** Remembers such an Undo, even from an unknown actor, and passes it on to the next handler. */
 export const noteUnfollow: ActivityHandler = async ({ services, activity, actorUri, commandId }) => {
   const undone = documentOf(activity['object']);
-  const [uri, handle] = [uriOf(undone), parseActorUri(services.federation.origin, uriOf(undone?.['object']) ?? '')];
-  if (hasType(undone, 'Follow') && uri && handle && pairPath.test(new URL(uri).pathname))
-    await recordRetraction(services.database, unfollowOf(actorUri, handle), commandId);
+  const [uri, key] = [uriOf(undone), parseActorUri(services.federation.origin, uriOf(undone?.['object']) ?? '')];
+  if (hasType(undone, 'Follow') && uri && key && pairPath.test(new URL(uri).pathname))
+    await recordRetraction(services.database, unfollowOf(actorUri, key), commandId);
   return false;
 };
 

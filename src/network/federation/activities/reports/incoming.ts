@@ -11,6 +11,7 @@ import { findFederatedUserByUri } from '../../server/local-users.ts';
 import { contextFor, remoteContext, type FederatingServices } from '../../server/services.ts';
 import { cleanText } from '../../protocol/vocabulary/text.ts';
 import { findPostIdAt } from '../../../content/posts/position-queries.ts';
+import { keyOf } from '../../../model/rows/user-row.ts';
 
 const objectsMax = 20;
 
@@ -30,12 +31,12 @@ export const handleFlag: ActivityHandler = async (incoming) => {
 
   await requireBudget(services, hostOf(actorUri), 'REPORTS', 1);
   const [reporter, flag] = [await incoming.ensureActor(), { actorUri, uri: identify(incoming).uri }];
-  if (!(await recordActivity(database, flag, { userId: reporter.userId, kind: 'Flag', target: user.handle }))) return true;
+  if (!(await recordActivity(database, flag, { userId: reporter.userId, kind: 'Flag', target: keyOf(user) }))) return true;
   // Lemmy puts the reason in `summary`.
   const comment = cleanText(activity['content'] || activity['summary'], limits.reportReasonGraphemesMax);
   const reported = objects.length > 0 ? objects : await findLinked(services, comment);
   const items = [...new Set(reported.flatMap(({ id, authorId }) => (authorId === user.id ? id : [])))];
-  await reportItems(remoteContext(services, reporter), { handle: user.handle, items, category: hostOf(actorUri), comment });
+  await reportItems(remoteContext(services, reporter), { handle: user.id, items, category: hostOf(actorUri), comment });
   await markApplied(database, flag);
   return true;
 };

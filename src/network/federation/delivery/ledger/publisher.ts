@@ -8,7 +8,7 @@ import { findActorById } from '../../stores/actors/queries.ts';
 import { findObjectUri } from '../../stores/objects/queries.ts';
 import { expireAll, findActivityUri, isRetracted, recordRetraction, replaceActivity } from './queries.ts';
 import { contextFor, type FederatingServices } from '../../server/services.ts';
-import { uriOfUser } from '../../server/local-users.ts';
+import { uriOfUser, readKey } from '../../server/local-users.ts';
 import { activityUri } from '../../protocol/local-uris.ts';
 import { activityKey, type Logged, type Outgoing, type Publisher } from '../outbox/publisher.ts';
 import type { DomainEvent } from '../../../../events/event-types.ts';
@@ -133,6 +133,6 @@ async function readRelation(
 
 /** Whether a remote user has sent a Follow that they have not undone. */
 async function hasSentFollow({ database }: FederatingServices, follower: UserId, followee: UserId): Promise<boolean> {
-  const [user] = await database.query<{ handle: string }>({ text: `select handle from ${live}.users where id = $1`, values: [followee] });
-  return user !== undefined && (await findActivityUri(database, { userId: follower, kind: 'Follow', target: user.handle })) !== undefined;
+  const target = await readKey(database, followee);
+  return target !== undefined && (await findActivityUri(database, { userId: follower, kind: 'Follow', target })) !== undefined;
 }

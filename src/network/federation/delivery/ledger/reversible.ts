@@ -24,7 +24,7 @@ export interface Reversible {
   readonly types: readonly string[];
   /** A new activity replaces the earlier ones, so its Undo retracts them too. */
   readonly isExclusive?: true;
-  /** Returns the handle or post id that an activity's `object` refers to. */
+  /** Returns the account key or post id that an activity's `object` refers to. */
   findTarget(services: FederatingServices, objectUri: string): Promise<string | undefined>;
   /** Whether an Undo that names another id has overtaken the activity. */
   isWithdrawn?(services: FederatingServices, performed: Performed): Promise<boolean>;

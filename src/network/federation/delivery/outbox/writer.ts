@@ -9,6 +9,7 @@ import { contextFor, type FederatingServices } from '../../server/services.ts';
 import type { Pending } from './queue.ts';
 import { watchFormerFollowers } from './audience.ts';
 import { activityKey, type Publisher, type Written } from './publisher.ts';
+import type { AccountKey } from '../../../../platform/handle.ts';
 
 export interface Prepared extends Pick<Written, 'reveals' | 'ifRefused' | 'exceptHost'> {
   /** Set with `reveals`. */
@@ -30,12 +31,12 @@ export function createWriter(
 
   async function findSenderUri({ sender, isRetraction }: Pending): Promise<string | undefined> {
     if (sender === null) return serverActorUri(origin);
-    const [user] = await services.database.query<{ handle: string }>({
+    const [user] = await services.database.query<{ key: AccountKey }>({
       name: 'federation-sender',
-      text: `select handle from ${live}.users where id = $1 and ($2 or not (${isInactive('users.id')} or ${hasChosen('users.id', 'localOnly')}))`,
+      text: `select user_key as key from ${live}.users where id = $1 and ($2 or not (${isInactive('users.id')} or ${hasChosen('users.id', 'localOnly')}))`,
       values: [sender, isRetraction],
     });
-    return user && actorUri(origin, user.handle);
+    return user && actorUri(origin, user.key);
   }
 
   async function write(pending: Pending, key: string): Promise<Prepared | undefined> {

@@ -9,6 +9,9 @@ import { readSummary } from './content-warning.ts';
 import { readEventText } from './event-text.ts';
 import { readFileUrl } from './images.ts';
 import { cleanLine, readHtml } from './text.ts';
+import type { AccountKey } from '../../../../platform/handle.ts';
+import { parseActorUri } from '../local-uris.ts';
+import { normalizeHandle } from '../../../../text/handles.ts';
 
 const titleLengthMax = 300;
 const excerptLengthMax = 500;
@@ -67,14 +70,35 @@ function missingLinks(links: readonly string[], text: string): string {
 
 export const joinParagraphs = (...paragraphs: readonly string[]): string => paragraphs.filter((each) => each !== '').join('\n\n');
 
-/** A mention's label usually has no domain, and its link may lead to the actor or to the profile page. */
-function mentionRewriter(document: Document, origin: string): NonNullable<HtmlOptions['rewriteMention']> {
-  const mentions = tagsOf(document, 'Mention')
+const readMentionTags = (document: Document) =>
+  tagsOf(document, 'Mention')
     .slice(0, limits.remoteMentionsMax)
     .map(({ href, name }) => ({ uri: uriOf(href), address: normalizeAddress(stringOf(name) ?? '') }));
+
+/** The local users in Mention tags, with the name by which the sender knows each, if that is not their key. */
+export function readLocalNames(document: Document, origin: string): [name: string, key: AccountKey][] {
+  return readMentionTags(document).flatMap(({ uri = '', address }) => {
+    const [name, key] = [address?.split('@')[0], parseActorUri(origin, uri)];
+    return name && key && name !== key ? [[name, key]] : [];
+  });
+}
+
+/** A mention's label usually has no domain, and its link may lead to the actor or to the profile page. */
+function mentionRewriter(document: Document, origin: string): NonNullable<HtmlOptions['rewriteMention']> {
+  const [mentions, localNames] = [readMentionTags(document), readLocalNames(document, origin)];
+  function rewriteLocal(shown: string, url: URL): string | undefined {
+    const [, linked] = /^\/(?:@|users\/)([\w.-]+)$/.exec(url.pathname) ?? [];
+    if (linked === undefined) return undefined;
+    const linkedKey = parseActorUri(origin, url.href);
+    const stated = localNames.find(([name, key]) => (linkedKey ? key === linkedKey : name === shown)) ?? [];
+    // The link to a profile can have an id instead of a handle.
+    const name = [...stated, linked, shown].find((each) => normalizeHandle(each));
+    return name && `@${name}`;
+  }
   return (label, url) => {
-    if (url.origin === origin) return /^\/(?:@|users\/)\w+$/.exec(url.pathname)?.[0].replace(/^\/(?:@|users\/)/, '@');
-    const prefix = `${label.split('@')[1]!.toLowerCase()}@`;
+    const shown = label.split('@')[1]!.toLowerCase();
+    if (url.origin === origin) return rewriteLocal(shown, url);
+    const prefix = `${shown}@`;
     const tag = mentions.find(({ uri, address }) => uri?.startsWith(`${url.origin}/`) && address?.startsWith(prefix));
     return tag && `@${tag.address}`;
   };

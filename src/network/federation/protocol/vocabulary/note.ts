@@ -8,10 +8,11 @@ import { readAttachments } from './attachments.ts';
 import { readAudience, readQuotePolicy, type Audience } from './audience.ts';
 import { readEmojis } from './images.ts';
 import { readOptions } from './note-options.ts';
-import { isShortPost, readNoteText, tagsOf } from './note-text.ts';
+import { isShortPost, readNoteText, tagsOf, readLocalNames } from './note-text.ts';
 import { readPoll, type RemotePoll } from './poll.ts';
 import { readPageUrl, readTime } from './text.ts';
 import { readInteractionPolicy, type StatedPolicy } from './interaction-policy.ts';
+import type { ResolvedName } from '../../../model/values/resolved-names.ts';
 
 /** A remote post or direct message, within the limits for remote content. Its references are still URIs. */
 export interface Note {
@@ -23,6 +24,8 @@ export interface Note {
   readonly addressees: readonly string[];
   /** The actors on its own server whom a direct message mentions. Misskey does not address those, whether or not they receive it. */
   readonly mentionedAtHome?: readonly string[];
+  /** The names that its Mention tags give to local users, unless they are the keys. */
+  readonly localNames?: readonly ResolvedName[];
   readonly parentUri: string | undefined;
   readonly quotedUri: string | undefined;
   readonly quotePolicy: QuotePolicy;
@@ -66,6 +69,7 @@ export function readNote(document: Document, { origin, followersUri, now }: Read
   // Direct messages have no polls here.
   const options = audience === 'direct' && question ? question.poll.options.map((option) => `• ${option}`) : [];
   const text = readNoteText(document, origin, isIncomplete ? [...links, remote.url] : links, options.join('\n'));
+  const localNames = readLocalNames(document, origin);
   return {
     authorUri,
     audience,
@@ -73,6 +77,7 @@ export function readNote(document: Document, { origin, followersUri, now }: Read
     details: { ...readOptions(document), ...(media.length > 0 && { media }), remote },
     addressees: readAddressees(document, audience).filter((each) => each !== authorUri),
     ...(audience === 'direct' && { mentionedAtHome: readMentioned(document).filter((each) => haveSameOrigin(each, uri)) }),
+    ...(localNames.length > 0 && { localNames }),
     parentUri: uriOf(document['inReplyTo']),
     quotedUri: uriOf(document['quote'] ?? document['quoteUrl'] ?? document['quoteUri'] ?? document['_misskey_quote']),
     quotePolicy: readQuotePolicy(document, followersUri),

@@ -2,7 +2,7 @@ import { userIdOf } from '../../../../events/ids.ts';
 import type { Position } from '../../../../events/position.ts';
 import { hasCode } from '../../../../gateway/errors.ts';
 import { sendCommand } from '../../../../gateway/send-command.ts';
-import type { Handle } from '../../../../platform/handle.ts';
+import type { AccountKey } from '../../../../platform/handle.ts';
 import { addressOfHandle } from '../../../../text/addresses.ts';
 import { remoteCacheMs } from '../../protocol/caches.ts';
 import { hostOf } from '../../protocol/document.ts';
@@ -23,7 +23,7 @@ declare module '../../server/services.ts' {
 }
 
 interface Stored {
-  readonly handle: Handle;
+  readonly handle: AccountKey;
   readonly position: Position;
 }
 
@@ -67,12 +67,12 @@ export async function updateAccount(
   return outcome;
 }
 
-function handlesOf(address: string): Handle[] {
-  return Array.from({ length: namesakesMax }, (_, index) => (index === 0 ? address : address.replace('@', `~${index + 1}@`)) as Handle);
+function handlesOf(address: string): AccountKey[] {
+  return Array.from({ length: namesakesMax }, (_, index) => (index === 0 ? address : address.replace('@', `~${index + 1}@`)) as AccountKey);
 }
 
 /** An operator's deletion is final. Otherwise the actor's server decides, but a cache on either side must not bring the account back. */
-async function mayReturn(services: FederatingServices, handle: Handle, uri: string, isRestored: boolean): Promise<boolean> {
+async function mayReturn(services: FederatingServices, handle: AccountKey, uri: string, isRestored: boolean): Promise<boolean> {
   const { deletion } = await readHistory(services, userIdOf(handle, services.namespace));
   if (deletion === undefined || deletion.byOperator) return false;
   if (isRestored) return true;
@@ -83,7 +83,7 @@ async function mayReturn(services: FederatingServices, handle: Handle, uri: stri
 
 async function send(
   services: FederatingServices,
-  handle: Handle,
+  handle: AccountKey,
   { actor, profile, isSuspended }: ActorDocument,
 ): Promise<Stored | 'taken' | 'deleted'> {
   const command = { type: 'StoreRemoteActor', handle, actor, profile, ...(isSuspended && { isSuspended }) } as const;

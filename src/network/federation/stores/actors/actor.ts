@@ -1,5 +1,5 @@
 import type { UserId } from '../../../../events/ids.ts';
-import type { Handle } from '../../../../platform/handle.ts';
+import type { AccountKey } from '../../../../platform/handle.ts';
 import type { PublicKey } from '../../protocol/keys.ts';
 import type { Cutoffs } from '../../protocol/vocabulary/cutoffs.ts';
 
@@ -7,7 +7,7 @@ import type { Cutoffs } from '../../protocol/vocabulary/cutoffs.ts';
 export interface RemoteActor {
   readonly userId: UserId;
   /** `name@host`. */
-  readonly handle: Handle;
+  readonly handle: AccountKey;
   readonly uri: string;
   readonly inbox: string;
   readonly sharedInbox: string | null;

@@ -10,7 +10,7 @@ import {
 } from '../../../../actors/decider.ts';
 import { field } from '../../../../events/fields.ts';
 import { userIdOf } from '../../../../events/ids.ts';
-import type { Handle } from '../../../../platform/handle.ts';
+import type { AccountKey } from '../../../../platform/handle.ts';
 import { isRecord } from '../../../../platform/json.ts';
 import { normalizeAddress } from '../../../../text/addresses.ts';
 import type { AccountState } from '../../../identity/accounts/commands.ts';
@@ -32,7 +32,7 @@ const storeRemoteActor = defineCommand('StoreRemoteActor', {
   rateLimit: 'profile',
   format: 8,
   fields: {
-    handle: field.anyString.where((handle) => normalizeAddress(handle) === handle).as<Handle>(),
+    handle: field.anyString.where((handle) => normalizeAddress(handle) === handle).as<AccountKey>(),
     actor: field.matching(isActorDetails),
     profile: field.matching(isProfile),
     /** Its own server has suspended it. Such a document is emptied, so it replaces nothing. */

@@ -1,5 +1,5 @@
 import { limits } from '../../../../config/limits.ts';
-import type { Handle } from '../../../../platform/handle.ts';
+import type { AccountKey } from '../../../../platform/handle.ts';
 import { normalizeAddress } from '../../../../text/addresses.ts';
 import type { ProfileChanged } from '../../../identity/accounts/events.ts';
 import type { RemoteProfile } from '../../../model/values/remote.ts';
@@ -12,7 +12,7 @@ import { cleanLine, readHtml, readPageUrl, readTextOrHtml, readTime } from '../.
 
 export interface ActorDocument {
   /** `name@host` on the actor's own host. */
-  readonly address: Handle;
+  readonly address: AccountKey;
   readonly actor: ActorDetails;
   readonly profile: Required<Omit<ProfileChanged, 'type' | 'data'>>;
   /** The actor's own server has suspended it. */
@@ -38,7 +38,7 @@ export function readActor(document: Document, now: number): ActorDocument | unde
     readTime(document['published']),
   ];
   return {
-    address: address as Handle,
+    address: address as AccountKey,
     actor: {
       shown: {
         uri,

@@ -1,4 +1,4 @@
-import type { Handle } from '../../../../platform/handle.ts';
+import type { AccountKey } from '../../../../platform/handle.ts';
 import { hostOfHandle, normalizeAddress } from '../../../../text/addresses.ts';
 import type { FederationClient } from '../../protocol/client.ts';
 import { documentsOf, stringOf, uriOf, type Document } from '../../protocol/document.ts';
@@ -46,11 +46,11 @@ export async function lookUpAddress(client: FederationClient, address: string): 
  * the actor's own host is used, for which the actor needs nobody's consent.
  * @throws {FetchFailed} if a host is unavailable, because the handle could never be corrected.
  */
-export async function findPreferredAddress(client: FederationClient, uri: string, ownAddress: Handle): Promise<Handle> {
+export async function findPreferredAddress(client: FederationClient, uri: string, ownAddress: AccountKey): Promise<AccountKey> {
   try {
     const { subject } = await lookUpAddress(client, ownAddress);
     if (subject === undefined || subject.includes('~') || hostOfHandle(subject) === hostOfHandle(ownAddress)) return ownAddress;
-    return (await lookUpAddress(client, subject)).uri === uri ? (subject as Handle) : ownAddress;
+    return (await lookUpAddress(client, subject)).uri === uri ? (subject as AccountKey) : ownAddress;
   } catch (error) {
     if (error instanceof FetchFailed && error.kind !== 'unavailable') return ownAddress;
     throw error;

@@ -1,7 +1,7 @@
 import type { Command } from '../../../../actors/decider.ts';
 import { newTimedId, userIdOf } from '../../../../events/ids.ts';
 import { sendCommand } from '../../../../gateway/send-command.ts';
-import type { Handle } from '../../../../platform/handle.ts';
+import type { AccountKey } from '../../../../platform/handle.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import type { DecisionId } from '../../../moderation/decisions/events.ts';
 import { contextFor, type FederatingServices } from '../../server/services.ts';
@@ -12,7 +12,7 @@ import { passOnBlocks } from './kept-blocks.ts';
  * Gives an account that has returned the blocks, mutes, limit and suspension of its deleted predecessor, which is among `earlier`. It is safe to
  * repeat, and does nothing once the account has had its keys or its suspension, so that it never brings back what has been lifted since.
  */
-export async function inheritRestrictions(services: FederatingServices, handle: Handle, earlier: readonly Handle[]): Promise<void> {
+export async function inheritRestrictions(services: FederatingServices, handle: AccountKey, earlier: readonly AccountKey[]): Promise<void> {
   const own = await readHistory(services, userIdOf(handle, services.namespace));
   if (own.hasHadKeys || own.hasBeenSuspended) return;
   for (const each of earlier.toReversed()) {

@@ -1,0 +1,53 @@
+import { userIdOf } from '../../events/ids.ts';
+import { mentionedKeys } from '../../network/content/posts/details.ts';
+import type { Context } from '../../network/model/context.ts';
+import { withCurrentHandles, resolveNamesAmong } from '../../network/model/html/mentions.ts';
+import { keyOf, type UserRow } from '../../network/model/rows/user-row.ts';
+import { partsWithUsers, keyOfName, type ResolvedName } from '../../network/model/values/resolved-names.ts';
+import { handlesIn, textPartsWithAddresses } from '../../text/addresses.ts';
+import { awaitNonNull } from './pagination.ts';
+
+// An app gets the same source text for an edit and for a redraft. A redraft is a new post, whose names mean whoever has them now, so the
+// source has the current handles. In an edit, the names of the stored text keep their meaning.
+
+export interface StoredText {
+  readonly text: string;
+  readonly resolvedNames?: readonly ResolvedName[] | undefined;
+}
+
+/** The active local users whom a text names. */
+export function loadNamedUsers({ text, resolvedNames }: StoredText, { loaders, services }: Context): Promise<UserRow[]> {
+  const keys = mentionedKeys({ text, ...(resolvedNames && { resolvedNames }) });
+  return awaitNonNull(keys.map((key) => loaders.users.load(userIdOf(key, services.namespace))));
+}
+
+/** The text of the viewer's own post, for an app's editor. */
+export async function toSourceText(stored: StoredText, context: Context): Promise<string> {
+  return withCurrentHandles(stored.text, await loadRenamedUsers(stored, context), stored.resolvedNames);
+}
+
+/** Like `toSourceText`, for a direct message. */
+export async function toMessageSourceText(text: string, recipients: readonly UserRow[], { services }: Context): Promise<string> {
+  return withCurrentHandles(text, recipients, await resolveNamesAmong(services, text, recipients));
+}
+
+/** Undoes `toSourceText` for each handle that means somebody else in the stored text, as it does after a swap. */
+export async function fromSourceText(edited: string, stored: StoredText, context: Context): Promise<string> {
+  const [users, storedNames] = [await loadRenamedUsers(stored, context), handlesIn(stored.text)];
+  const spellings = new Map<string, string>(
+    partsWithUsers(stored.text, users, stored.resolvedNames).flatMap(({ text, user }) =>
+      user && storedNames.includes(user.handle) && keyOfName(user.handle, stored.resolvedNames) !== keyOf(user)
+        ? [[user.handle, text]]
+        : [],
+    ),
+  );
+  if (spellings.size === 0) return edited;
+  const parts = textPartsWithAddresses(edited, (name) => spellings.has(name));
+  return parts.map((part) => (part.type === 'mention' && spellings.get(part.handle)) || part.text).join('');
+}
+
+/** The named users whose handle may have changed. A user who blocks the viewer does not reveal their new one. */
+async function loadRenamedUsers(stored: StoredText, context: Context): Promise<UserRow[]> {
+  const users = (await loadNamedUsers(stored, context)).filter(({ key }) => key ?? stored.resolvedNames);
+  return awaitNonNull(users.map(async (user) => ((await context.loaders.relations.load(user.id)).blockedBy ? null : user)));
+}

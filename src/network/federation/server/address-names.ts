@@ -1,0 +1,58 @@
+import { nameIdOf, parseUserId, type UserId } from '../../../events/ids.ts';
+import type { Handle } from '../../../platform/handle.ts';
+import { findHeldName, readName } from '../../identity/handles/queries.ts';
+import type { Context, NetworkServices } from '../../model/context.ts';
+import { parseHandleInput } from '../../model/lookups.ts';
+import { profileUrl, type UserRow } from '../../model/rows/user-row.ts';
+import { live } from '../../model/sql/live-schema.ts';
+import { isDeleted } from '../../visibility/accounts-sql.ts';
+import { addressNameSql } from '../../model/sql/address-name.ts';
+
+// `addressNameSql` defines address names.
+
+type Services = Pick<NetworkServices, 'database'>;
+
+/** A local account in any state. */
+export interface AddressedAccount extends Pick<UserRow, 'id' | 'handle' | 'key'> {
+  readonly addressName: string;
+  readonly isDeleted?: boolean;
+}
+
+export async function readAddressedAccount({ database }: Services, id: UserId): Promise<AddressedAccount | undefined> {
+  const [account] = await database.query<AddressedAccount>({
+    name: 'addressed account',
+    text: `select id, handle, user_key as key, ${addressNameSql} as "addressName", ${isDeleted('users.id')} as "isDeleted"
+      from ${live}.users where id = $1 and host is null`,
+    values: [id],
+  });
+  return account;
+}
+
+export async function findAddressName(services: Services, { id, handle, keepsAddress }: UserRow): Promise<string> {
+  return keepsAddress ? (await readAddressedAccount(services, id))!.addressName : handle;
+}
+
+/** The account that `NAME@HOST` means on other servers. A forgotten name means nobody, unless the account has no other address name. */
+export async function findAddressOwner(context: Context, name: string): Promise<AddressedAccount | undefined> {
+  const { services, loaders } = context;
+  const [handle, id] = [parseHandleInput(name), parseUserId(name)];
+  if (handle === undefined) return id && readAddressedAccount(services, id);
+  await services.hydration.attachCache(loaders);
+  const user = await loaders.shownUser(nameIdOf(handle, services.namespace));
+  return user?.handle === handle && !user.keepsAddress ? { ...user, addressName: handle } : readAddressOwner(context, handle);
+}
+
+async function readAddressOwner({ services }: Context, handle: Handle): Promise<AddressedAccount | undefined> {
+  const { nameId, addressOwnerId, owner } = await readName(services, handle);
+  const id = addressOwnerId ?? owner?.id;
+  const account = id && (await readAddressedAccount(services, id));
+  if (!account || account.addressName === handle) return account;
+  return (await findHeldName(services.database, nameId, account.id))?.isForgotten ? undefined : account;
+}
+
+/** Redirects to the profile, whatever its handle is. */
+export const permanentProfileUrl = (origin: string, { id }: Pick<UserRow, 'id'>): string => `${origin}/@${id}`;
+
+/** The page to which other servers link. Some derive an address from its path, so that must not name another actor. */
+export const federatedProfileUrl = (origin: string, user: UserRow): string =>
+  (user.keepsAddress ? permanentProfileUrl : profileUrl)(origin, user);
