@@ -1,20 +1,16 @@
 import DataLoader from 'dataloader';
 import { nameIdOf, type UserId } from '../../events/ids.ts';
-import type { AccountKey, Handle } from '../../platform/handle.ts';
+import type { Handle } from '../../platform/handle.ts';
 import { plainArray, type Queryable } from '../../projections/postgres/database.ts';
 import { isRemoteHandle } from '../../text/addresses.ts';
 import type { Context } from './context.ts';
 import { live } from './sql/live-schema.ts';
+import type { Holder } from './rows/user-row.ts';
 
 // A name leads to the account that has it or had it last, or to nobody if that account has forgotten it. A name that no rename has touched
 // leads to the account that has it as its key, whose id is the name's own.
 //
 // A rename responds only once the read model shows it, so a lookup need not wait.
-
-/** Whom a name leads to, if a rename has touched it. */
-export interface Holder {
-  readonly account: { readonly id: UserId; readonly key: AccountKey } | null;
-}
 
 export async function readHolders(db: Queryable, nameIds: readonly UserId[]): Promise<Map<UserId, Holder>> {
   const rows = await db.query<{ nameId: UserId } & Holder>({

@@ -10,8 +10,8 @@ export const handleErrorTexts = {
     ar: 'اسم المستخدم هذا محفوظ لحساب آخر. اختر اسمًا مختلفًا.',
   },
   'error.handleChangesOff': {
-    en: 'On this site, only an administrator can change your username.',
-    de: 'Auf dieser Seite kann nur ein Admin deinen Nutzernamen ändern.',
+    en: 'On this site, only an admin can change your username.',
+    de: 'Auf dieser Website kann nur ein Admin deinen Nutzernamen ändern.',
     es: 'En este sitio, solo un administrador puede cambiar tu nombre de usuario.',
     fr: 'Sur ce site, seul un administrateur peut changer ton nom d’utilisateur.',
     ja: 'このサイトでは、ユーザー名を変更できるのは管理者だけです。',
@@ -26,7 +26,7 @@ export const handleErrorTexts = {
     ar: 'يأتي اسم المستخدم من التطبيق الذي أنشأ حسابك. غيّره من هناك.',
   },
   'error.tooManyHandleChanges': {
-    en: 'You can change your username {max} times in {days} days. Try again later, or ask an administrator.',
+    en: 'You can change your username {max} times in {days} days. Try again later, or ask an admin.',
     de: 'Du kannst deinen Nutzernamen {max}-mal in {days} Tagen ändern. Versuch es später noch einmal oder frag einen Admin.',
     es: 'Puedes cambiar tu nombre de usuario {max} veces cada {days} días. Inténtalo más tarde o pídeselo a un administrador.',
     fr: 'Tu peux changer de nom d’utilisateur {max} fois en {days} jours. Réessaie plus tard ou demande à un administrateur.',

@@ -32,7 +32,7 @@ export async function resolveListedMentions(context: Context, users: readonly st
 }
 
 /** Whether the author listed the mentions. A list that comes from the text always has a remote user. */
-export const hasListedMentions = ({ mentions }: Pick<PostDetails, 'mentions'>): boolean => mentions?.some(isRemoteHandle) === false;
+const hasListedMentions = ({ mentions }: Pick<PostDetails, 'mentions'>): boolean => mentions?.some(isRemoteHandle) === false;
 
 const localNamesIn = (text: string): Handle[] =>
   text.length > longestPostText || !/[@\uff20]/.test(text)
@@ -75,4 +75,24 @@ export async function resolveMentions(
   );
   const mentions = [...new Set(found)].filter((key) => key !== undefined);
   return mentions.some(isRemoteHandle) ? { mentions } : {};
+}
+
+type MentionDetails = Pick<PostDetails, 'mentions' | 'resolvedNames'>;
+
+/**
+ * Returns the mentions of a post's next version. `listed` replaces the mentions in the text. With null, the text decides again.
+ * @throws BAD_USER_INPUT
+ */
+export async function reviseMentions(
+  context: Context,
+  previous: NamedText & Pick<PostDetails, 'mentions' | 'channel'>,
+  text: string,
+  listed?: readonly string[] | null,
+): Promise<Result<{ readonly details: MentionDetails }>> {
+  const named = await resolveNames(context, text, previous);
+  const given = listed && (await resolveListedMentions(context, listed));
+  if (given && !given.ok) return given;
+  const isKept = hasListedMentions(previous) ? listed === undefined : text === previous.text;
+  const { mentions } = given || (isKept ? previous : await resolveMentions(context, { text, ...named }, previous.channel));
+  return { ok: true, details: { ...(mentions && { mentions }), ...named } };
 }

@@ -3,7 +3,6 @@ import { field } from '../../../events/fields.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { Handle } from '../../../platform/handle.ts';
 import { normalizeHandle } from '../../../text/handles.ts';
-import type { AccountState } from '../accounts/commands.ts';
 
 // The gateway decides who may have a name, from the read model. The actors only check that nothing has changed since. See `claims.ts`.
 
@@ -29,7 +28,7 @@ const claimHandle = defineCommand('ClaimHandle', {
     isKey: field.boolean,
   },
   fingerprint: ['userId', 'version', 'number'],
-  decide({ userId, version, number, isKey }, { handleClaim, registered }: HandleState & AccountState) {
+  decide({ userId, version, number, isKey }, { handleClaim, registered }: HandleState & { readonly registered: boolean }) {
     // Concurrent attempts of the same request share one claim.
     if (handleClaim?.number === number && handleClaim.userId === userId && handleClaim.version === version) return accept();
     if (number !== (handleClaim?.number ?? 0) + 1 || isKey !== registered) return reject('handle-taken');

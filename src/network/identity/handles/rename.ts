@@ -18,6 +18,8 @@ export interface Renamer extends Claimer {
   mayTake(owner: NonNullable<NameState['owner']>): Promise<boolean> | boolean;
   /** The reason why the account cannot be renamed now, whatever the name. */
   check?(account: NamedAccount): Failure | undefined;
+  /** Tells the owner of each renamed account, including one that has lost its handle. */
+  notify?(userId: UserId, former: Handle): Promise<void>;
 }
 
 export interface Rename {
@@ -64,12 +66,14 @@ export async function renameAccount(renamer: Renamer, rename: Rename, isDisplace
       former: account.handle,
       formerId: nameIdOf(account.handle, services.namespace),
       ...((isDisplaced || (await isForeignAddress(renamer, name, userId))) && { keepsAddress: true }),
-      ...(account.name.toLowerCase() === account.handle && { changesName: true }),
+      ...(account.name === account.handle && { changesName: true }),
       ...(by !== undefined && { changer: by, byOperator: true }),
     });
     if (!reply.accepted && reply.rejection === 'handle-taken') continue;
     await renamer.catchUp();
-    return toResult(reply, 'handle', { userId, ...(reply.accepted && !reply.repeated && { former: account.handle }) });
+    if (!reply.accepted || reply.repeated) return toResult(reply, 'handle', { userId });
+    await renamer.notify?.(userId, account.handle);
+    return toResult(reply, 'handle', { userId, former: account.handle });
   }
   throw apiError('OVERLOADED');
 }

@@ -3,7 +3,7 @@ import type { Handle } from '../../../platform/handle.ts';
 import type { NetworkServices } from '../../model/context.ts';
 import { findApplication } from '../registration/applications.ts';
 import { findRole } from '../roles/roles.ts';
-import { readNamedAccount } from './queries.ts';
+import { readNamedAccount, type NameState } from './queries.ts';
 
 /** A node without a gateway does not know the operators. */
 export type ReservationServices = Pick<NetworkServices, 'database' | 'clock' | 'random' | 'namespace'> &
@@ -16,6 +16,14 @@ export async function isHandleReserved(services: ReservationServices, handle: Ha
     services.operators?.isReserved(nameIdOf(handle, services.namespace)) === true ||
     (application !== undefined && application.state !== 'refused')
   );
+}
+
+/** Whether the product can reuse a name without asking for a takeover. It knows nothing of the names that the site's own members have had. */
+export async function isGivenUpInProduct(
+  { database }: Pick<NetworkServices, 'database'>,
+  owner: NonNullable<NameState['owner']>,
+): Promise<boolean> {
+  return owner.isDeleted || (!owner.isCurrent && (await readNamedAccount(database, owner.id))?.hasExternalId === true);
 }
 
 /** Staff whom the product does not manage. Only an operator can give their handles to someone else. */

@@ -9,7 +9,7 @@ import { limits } from '../../../config/limits.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
 import type { Recipient } from '../../instance/mail/recipient.ts';
 
-// Handles are never reused, so spam sign-ups would use up good ones. An application is therefore not an event, but a row that reserves its
+// A registered handle stays reserved, so spam sign-ups would use up good ones. An application is therefore not an event, but a row that reserves its
 // handle temporarily.
 //
 //   waiting → approved: the account is created, and the row is deleted

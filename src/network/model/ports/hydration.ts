@@ -5,13 +5,12 @@ import type { PostId } from '../values/post-id.ts';
 import type { PublicCandidate } from '../rows/candidate-facts.ts';
 import type { PostRow } from '../rows/post-row.ts';
 import type { ThreadLine } from '../rows/thread-line.ts';
-import type { UserRow } from '../rows/user-row.ts';
+import type { Holder, UserRow } from '../rows/user-row.ts';
 import type { ViewerReactions, Relation } from '../rows/viewer-state.ts';
 import type { ResolvedPost } from '../rows/resolved-post.ts';
 import type { AccountSummary, PostSummary, ThreadIdentity, ThreadSummary } from '../rows/summaries.ts';
 import type { ChannelRow } from '../values/channel.ts';
 import type { RepostTime } from '../values/repost-time.ts';
-import type { Holder } from '../handle-holders.ts';
 
 /**
  * The gateway's cache of what is displayed with a post: its counts, its author, the viewer's reactions, and the posts that it replies to or quotes.

@@ -30,6 +30,11 @@ export interface UserRow extends UserCounts {
   readonly createdAt: number;
 }
 
+/** Whom a name leads to, if a rename has touched it. */
+export interface Holder {
+  readonly account: { readonly id: UserId; readonly key: AccountKey } | null;
+}
+
 export interface UserCounts {
   readonly postCount: number;
   readonly followerCount: number;

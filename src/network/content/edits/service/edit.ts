@@ -20,7 +20,7 @@ import { draftOfEdit, sendPostCommand } from '../../posts/rule.ts';
 import type { EditPost } from '../commands.ts';
 import { rowAfterEdit } from '../events.ts';
 import { mentionedKeys, audienceDetailsOf } from '../../posts/details.ts';
-import { resolveMentions, resolveListedMentions, resolveNames, hasListedMentions, type NamedText } from '../../posts/mentions.ts';
+import { reviseMentions } from '../../posts/mentions.ts';
 import { parseServerData } from '../../../model/values/data-input.ts';
 import { parseTopics } from '../../posts/topics.ts';
 import { checkMembership } from '../../channels/service/access.ts';
@@ -116,10 +116,8 @@ async function mergeContent(context: Context, post: PostRow, input: ParsedInput)
   if (input.poll && !post.poll) return fail('no-poll', 'poll');
   const poll = input.poll && post.poll && editPoll(post.poll, input.poll, context.services);
   const newText = text === post.text ? text : normalizeText(text ?? '', context);
-  const named = await resolveNames(context, newText, post);
-  const mentioned = await mergeMentions(context, post, { text: newText, ...named }, input.mentions);
+  const mentioned = await reviseMentions(context, post, newText, input.mentions);
   if (!mentioned.ok) return mentioned;
-  const { mentions } = mentioned;
   return {
     ok: true,
     text: newText,
@@ -127,24 +125,12 @@ async function mergeContent(context: Context, post: PostRow, input: ParsedInput)
       ...options,
       ...audienceDetailsOf(post),
       ...(topics && { topics }),
-      ...(mentions && { mentions }),
-      ...named,
+      ...mentioned.details,
       ...(poll && { poll }),
       ...(data && { data }),
       ...(media.length > 0 && { media }),
     },
   };
-}
-
-async function mergeMentions(
-  context: Context,
-  post: PostRow,
-  edited: NamedText,
-  listed: EditPostInput['mentions'],
-): Promise<Result<{ readonly mentions?: readonly string[] | undefined }>> {
-  if (listed) return resolveListedMentions(context, listed);
-  const isKept = hasListedMentions(post) ? listed === undefined : edited.text === post.text;
-  return { ok: true, mentions: (isKept ? post : await resolveMentions(context, edited, post.channel)).mentions };
 }
 
 export function hasContent(post: PostRow, { text, details }: Content): boolean {

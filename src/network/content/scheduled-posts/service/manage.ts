@@ -17,6 +17,7 @@ import { inChannel, isPublicOrUnlisted } from '../../posts/details.ts';
 import { applyChanges, hashChanges, type DetailChanges } from './changes.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
 import type { MediaInput } from '../../../instance/media/service/claim.ts';
+import { reviseMentions } from '../../posts/mentions.ts';
 
 const yearMs = 365.25 * 86_400_000;
 
@@ -88,7 +89,10 @@ async function tryUpdate(context: Context, current: ScheduledPost, input: Omit<U
   const changed = await applyChanges(context, current.details, input);
   if (!changed.ok) return changed;
   const text = normalizeText(input.text ?? current.text, context);
-  const prepared = await prepareScheduledPost(context, { ...current, text, details: changed.details });
+  const mentioned = await reviseMentions(context, { ...current.details, text: current.text }, text);
+  if (!mentioned.ok) return mentioned;
+  const { mentions: _mentions, resolvedNames: _names, ...details } = changed.details;
+  const prepared = await prepareScheduledPost(context, { ...current, text, details: { ...details, ...mentioned.details } });
   if (!prepared.ok) return fail(prepared.error.code, 'id');
   // A restricted post has no quote policy, so the author's default applies if it becomes public.
   const { quotePolicy: _policy, ...withDefaultPolicy } = prepared.command;

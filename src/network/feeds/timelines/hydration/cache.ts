@@ -8,7 +8,7 @@ import type { PostId } from '../../../model/values/post-id.ts';
 import type { QuoteState } from '../../../content/quotes/queries.ts';
 import type { FollowOptions } from '../../../graph/follow-options/events.ts';
 import type { PostRow } from '../../../model/rows/post-row.ts';
-import type { UserRow } from '../../../model/rows/user-row.ts';
+import type { Holder, UserRow } from '../../../model/rows/user-row.ts';
 import { isDeletionInProgress } from './queries.ts';
 import type { CachedPost, CachedViewer, HydrationCache, PostSet } from '../../../model/ports/hydration.ts';
 import { positionToNumber } from '../memory/entry-lists.ts';
@@ -32,7 +32,6 @@ import type { Relation } from '../../../model/rows/viewer-state.ts';
 import { readAccountSummaries } from '../../../content/posts/account-summary-queries.ts';
 import type { ChannelRow } from '../../../model/values/channel.ts';
 import type { RepostTime } from '../../../model/values/repost-time.ts';
-import type { Holder } from '../../../model/handle-holders.ts';
 
 /** These rows are small, so this size holds more users than the cache of profiles does. */
 const accountsBytesMax = 6 * 1024 ** 2;

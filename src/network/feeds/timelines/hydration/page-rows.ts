@@ -15,7 +15,8 @@ import type { ResolvedPost } from '../../../model/rows/resolved-post.ts';
 import { when, type MaybePromise } from '../../../../platform/maybe-promise.ts';
 import { type ChannelRow, isChannelId } from '../../../model/values/channel.ts';
 import { findChannels } from '../../../content/channels/queries.ts';
-import { readHolders, type Holder } from '../../../model/handle-holders.ts';
+import { readHolders } from '../../../model/handle-holders.ts';
+import type { Holder } from '../../../model/rows/user-row.ts';
 
 const newPost = {
   quoteCount: 0,

@@ -7,7 +7,7 @@ import { fail, type Result } from '../../../model/result.ts';
 import { toValidName } from '../../accounts/names.ts';
 import { findCredentials, findCurrentHandle } from '../../accounts/queries.ts';
 import { readName } from '../../handles/queries.ts';
-import { isHandleReserved, isSiteStaff } from '../../handles/reserved.ts';
+import { isGivenUpInProduct, isHandleReserved } from '../../handles/reserved.ts';
 import { findRole } from '../../roles/roles.ts';
 import { rethrowAsApiError } from '../../../model/settings/append-failure.ts';
 import { assign, findAssigned, type AssignedUser, assignerOf } from './assign.ts';
@@ -55,7 +55,7 @@ async function createUser(context: Context, input: EnsureUserInput): Promise<Res
   const { owner } = await readName(services, requested);
   // A deleted user who returns with the same handle gets a suffix. Their external id is gone, so anyone else does too.
   const handle = owner?.isCurrent && owner.isDeleted ? (`${requested.slice(0, 23)}_${randomHex(services, 3)}` as Handle) : requested;
-  const takesFormer = owner !== null && !owner.isCurrent && !(await isSiteStaff(services, owner.id));
+  const takesFormer = owner !== null && (await isGivenUpInProduct(services, owner));
   const name = toValidName(input.name ?? '');
   const data = parseServerData(context, input.data, limits.userDataBytesMax);
   if (await isHandleReserved(services, handle)) return fail('handle-taken', 'handle');

@@ -11,7 +11,7 @@ import { catchUp, isCommandLine, sendAs, type Caller } from '../../roles/caller.
 import { commandLineChanger } from '../events.ts';
 import { readNamedAccount, type NamedAccount } from '../queries.ts';
 import { renameAccount, type Renamer, type RenameResult } from '../rename.ts';
-import { isSiteStaff } from '../reserved.ts';
+import { isGivenUpInProduct, isSiteStaff } from '../reserved.ts';
 import { handleChangesAllowed } from '../setting.ts';
 import { findSubject, type SubjectInput } from './subject.ts';
 
@@ -35,26 +35,24 @@ export async function changeHandle(caller: Caller, input: ChangeHandleInput): Pr
     handle,
     complete: (command) => sendCommand(caller, command, input.commandId, userId),
   });
-  if (!result.ok) return result;
-  // A product tells its users by itself.
-  if (result.former && !caller.hasServerKey)
-    await sendSecurityNotice(caller.services, userId, { kind: 'handle-changed', former: result.former });
-  return { ...given, ...result, position: result.position ?? (await caller.services.logTail()) };
+  return result.ok ? { ...given, ...result, position: result.position ?? (await caller.services.logTail()) } : result;
 }
 
 function renamerOf(caller: Caller, { user, takeOver }: ChangeHandleInput): Renamer {
   const common = { services: caller.services, send: sendAs.bind(null, caller), catchUp: () => catchUp(caller) };
   const mayTake = () => takeOver === true;
   if (isCommandLine(caller)) return { ...common, by: commandLineChanger, mayTake };
+  const { services } = caller;
+  // A product tells its users by itself.
   if (caller.hasServerKey && user == null)
     return {
       ...common,
       by: serverKeyModerator,
-      mayTake: async ({ id, isCurrent, isDeleted }) =>
-        isDeleted || ((takeOver === true || !isCurrent) && !(await isSiteStaff(caller.services, id))),
+      mayTake: async (owner) => (takeOver ? !(await isSiteStaff(services, owner.id)) : isGivenUpInProduct(services, owner)),
     };
-  if (takeOver || isUnlimited(caller)) return { ...common, by: requireOperator(caller), mayTake };
-  return { ...common, by: undefined, mayTake, check: (account) => checkMember(caller, account) };
+  const notify: Renamer['notify'] = (userId, former) => sendSecurityNotice(services, userId, { kind: 'handle-changed', former });
+  if (takeOver || isUnlimited(caller)) return { ...common, by: requireOperator(caller), mayTake, notify };
+  return { ...common, by: undefined, mayTake, notify, check: (account) => checkMember(caller, account) };
 }
 
 export function isUnlimited(context: Context): boolean {
