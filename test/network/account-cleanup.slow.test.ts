@@ -139,7 +139,7 @@ test('a large deleted account is hidden immediately, and its cleanup does not bl
   const range = { take: 'first', count: 20 } as const;
   expect((await readModel.homeTimeline(writer.userId(1), range)).rows.map(({ id }) => id)).toEqual([postIdOf(count + 1)]);
   expect(await readModel.usersById([writer.userId(famous)])).toEqual([null]);
-  expect(await readModel.credentials(idOf(famous))).toBeNull();
+  expect(await readModel.credentials(writer.userId(famous))).toBeNull();
   expect(await isClean(projected)).toBe(false);
   // Other users' posts are projected while the cleanup runs.
   for (let post = 2; post < 6; post += 1) await reach(await writer.post(1, count + post), 2_000);

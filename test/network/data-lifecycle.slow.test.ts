@@ -38,6 +38,7 @@ import { channelCreators } from '../../src/network/content/channels/setting.ts';
 import { deriveChannelId } from '../../src/network/model/values/channel.ts';
 import { postLength } from '../../src/network/content/post-length/setting.ts';
 import { smallCommunity } from '../../src/network/instance/small-community/setting.ts';
+import type { AccountKey } from '../../src/platform/handle.ts';
 
 const quiet = { signal: new AbortController().signal, report: () => undefined };
 const digestOf = (text: string) => hash('sha256', text, 'base64url');
@@ -64,6 +65,7 @@ const otherSystemEvents: readonly [stream: string, event: DomainEvent][] = [
   [coverSetting.stream, { type: 'SiteCoverChanged', cover: null }],
   [accentSetting.stream, { type: 'SiteAccentChanged', color: '#b4552b' }],
   [smallCommunity.stream, { type: 'SmallCommunitySet', on: true }],
+  ['handle-changes', { type: 'HandleChangesSet', allowed: false }],
   ['default-channels', { type: 'DefaultChannelsSet', channelIds: [] }],
   [postLength.stream, { type: 'PostLengthSet', length: 2_000 }],
   [channelCreators.stream, { type: 'ChannelCreatorsSet', creators: 'EVERYONE' }],
@@ -81,6 +83,7 @@ test('data from every feature stays consistent through a backup, a restore and l
   for (const handle of handles) await doEverything(system, handle);
   await addRemoteData(system);
   await readOlderChannelPost(system, token);
+  await changeHandles(system);
   await system.setRegistration('INVITED');
   await system.runOperation({ job: 'set-operator', arguments: { handle: handles[0] } }, quiet);
   await eventually(async () => (await gql(system!.urls[0], '{ viewerRole }', {}, token)).viewerRole, 'the role arrives');
@@ -185,11 +188,20 @@ async function inspect(system: WholeSystem, token: string | undefined) {
   return { faults: faults.flatMap(({ examples }) => examples), seen: await gql(system.urls[1], query, {}, token) };
 }
 
+/** One member takes the name for which another has an unfinished claim, and forgets the name between. */
+async function changeHandles({ node, urls }: WholeSystem): Promise<void> {
+  const [renamer] = await signUp(urls[0], 'renamer', 'too_slow');
+  const idOf = (name: string) => userIdOf(name as AccountKey, node.log.namespace);
+  await node.commands.send(idOf('new.name'), { type: 'ClaimHandle', userId: idOf('too_slow'), version: 0, number: 1, isKey: false });
+  for (const handle of ['between', 'new.name']) expect(await renamer.act('changeHandle', `handle: "${handle}"`)).toBeUndefined();
+  expect(await renamer.act('forgetHandle', 'handle: "between"')).toBeUndefined();
+}
+
 /** The system does not federate, so nothing is sent. */
 async function addRemoteData({ node }: WholeSystem): Promise<void> {
   const { say, idOf, newId, clock } = createTown(node, node.random, quiet.signal);
   const store = storeRemoteActor('bob', { bio: 'said_formerly' });
-  const userId = userIdOf(store.handle, node.log.namespace);
+  const userId = userIdOf(store.handle as AccountKey, node.log.namespace);
   const execute = async (type: Command['type'], fields: object, sender = userId) =>
     expect((await node.commands.send(sender, { type, ...fields } as Command)).reply, type).toMatchObject({ outcome: 'accepted' });
   for (const version of [store, storeRemoteActor('bob')]) await execute('StoreRemoteActor', version);

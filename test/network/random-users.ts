@@ -85,7 +85,7 @@ export async function actAtRandom(urls: readonly string[], { seed, users: count,
 /** The relative frequency of each mutation. */
 const postMutations = { like: 8, unlike: 4, repost: 8, undoRepost: 4, bookmark: 3, removeBookmark: 2 };
 const userMutations = { follow: 14, unfollow: 5, block: 4, unblock: 4, mute: 3, unmute: 3 };
-const ownMutations = { createPost: 12, reply: 12, deletePost: 6, updateProfile: 1 };
+const ownMutations = { createPost: 12, reply: 12, deletePost: 6, updateProfile: 1, changeHandle: 2 };
 const removalMutations = { removePost: 7, restorePost: 14, deleteRemovedPost: 3 };
 export const channelMutations = {
   createChannel: 2,
@@ -124,6 +124,8 @@ function draw(circle: readonly User[], written: readonly CreatedPost[], random: 
   const mutation = drawMutation({ ...postMutations, ...userMutations, ...ownMutations, ...removalMutations }, random);
   if (mutation in userMutations) return { user, mutation, input: { handle: other.handle } };
   if (mutation === 'updateProfile') return { user, mutation, input: { bio: `bio ${random.float()}` } };
+  // A former handle still leads to its user, and is reserved.
+  if (mutation === 'changeHandle') return { user, mutation, input: { handle: oneOf([other.handle, `${other.handle}.new`], random) } };
   if (mutation === 'createPost' || post === undefined)
     return { user, mutation: 'createPost', input: { ...textOf(other, random), ...(random.float() < 0.1 && { visibility: 'UNLISTED' }) } };
   if (mutation === 'reply')
@@ -198,7 +200,13 @@ function drawMutation(frequencies: Readonly<Record<string, number>>, random: Ran
 }
 
 function textOf({ handle }: User, random: Random) {
-  const kinds = ['nothing else', `with @${handle}`, `with @nobody and @${handle} #Tag${Math.floor(random.float() * 5)}`, '#Über #uber'];
+  const kinds = [
+    'nothing else',
+    `with @${handle}`,
+    `with @${handle}.new`,
+    `with @nobody and @${handle} #Tag${Math.floor(random.float() * 5)}`,
+    '#Über #uber',
+  ];
   return {
     text: `text ${Math.floor(random.float() * 1e6)} ${oneOf(kinds, random)}`,
     ...(random.float() < 0.1 && { contentWarning: 'careful' }),

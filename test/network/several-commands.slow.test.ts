@@ -85,6 +85,13 @@ const scenarios: Readonly<Record<string, Scenario>> = {
       },
     }),
   },
+  changeHandle: {
+    harmless: [],
+    prepare: async (user) => ({
+      run: () => succeeds(user.act('changeHandle', `handle: "${user.handle}.new" commandId: "once"`)),
+      observe: async () => (await user.ask('{ viewer { handle } }')).viewer.handle.replace(user.handle, ''),
+    }),
+  },
   'joinChannel with an invitation': {
     harmless: [],
     async prepare(user) {

@@ -12,7 +12,31 @@ import { ann } from '../support/given.ts';
 // The numbers of a release are closed: see "Stored formats" in docs/contributing/architecture.md.
 
 /** For each field that a released command has gained since the last release, such as `CreatePost.details.color`, a command that uses only it. */
+const withResolvedNames = [
+  'CreatePost',
+  'ImportPost',
+  'EditPost',
+  'SchedulePost',
+  'UpdateScheduledPost',
+  'PublishScheduledPost',
+  'MigratePost',
+  'CorrectPost',
+];
 const newFields: Readonly<Record<string, Command>> = {
+  ...Object.fromEntries(
+    withResolvedNames.flatMap((type) =>
+      [0, 1].map((at) => [
+        `${type}.details.resolvedNames[][${at}]`,
+        { type, details: { resolvedNames: [['anna', 'ann']] } } as unknown as Command,
+      ]),
+    ),
+  ),
+  ...Object.fromEntries(
+    ['handle', 'nameId', 'keepsAddress'].map((name) => [
+      `RegisterUser.firstHandle.${name}`,
+      { type: 'RegisterUser', firstHandle: {} } as Command,
+    ]),
+  ),
   'RevokeChannelLink.isLogged': { type: 'RevokeChannelLink', code: 'c', isLogged: true },
   'RequestChannelRevert.keepsAdmissions': {
     type: 'RequestChannelRevert',

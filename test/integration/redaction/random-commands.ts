@@ -67,6 +67,16 @@ const groupChange: Generator = ({ any, pick, id, marker, below, otherId, state }
   return { messageId: id(), conversationId: conversationOf(message, message.owner!), to, text, change, standing: 'answered' };
 };
 
+/** A new handle, or one that the user had before. */
+const newHandle: Generator = ({ all, pick, marker, id, oneIn, state }) => {
+  const { userId, handleVersion: version } = state;
+  const changes = all('HandleChanged').filter(({ owner }) => owner === userId);
+  const current = changes.at(-1) ?? { handle: all('UserRegistered').find(({ owner }) => owner === userId)?.handle, nameId: userId };
+  const earlier = oneIn(4) ? pick(changes.filter(({ formerId }) => formerId !== current.nameId)) : undefined;
+  const [handle, nameId] = earlier ? [earlier.former, earlier.formerId] : [marker(), id()];
+  return { version, handle, nameId, former: current.handle, formerId: current.nameId };
+};
+
 /** Every command needs a generator, here or in random-channels.ts. Put a `marker()` in each personal field. */
 export const generators: Partial<Record<Command['type'], Generator>> = {
   RegisterUser: ({ all, marker, digest, pick, otherId }) => ({
@@ -79,6 +89,14 @@ export const generators: Partial<Record<Command['type'], Generator>> = {
     passwordHash: marker(),
     ...pick([{}, { identity: digest(marker()) }, { externalId: marker() }]),
   }),
+  ClaimHandle: ({ state, otherId }) => ({ userId: otherId, version: 0, number: (state.handleClaim?.number ?? 0) + 1, isKey: true }),
+  VoidHandleClaims: ({ state }) => ({ version: state.handleVersion }),
+  ChangeHandle: newHandle,
+  ForgetHandle({ all, pick, state }) {
+    const changes = all('HandleChanged').filter(({ owner }) => owner === state.userId);
+    const nameId = pick(changes)?.formerId;
+    return nameId === changes.at(-1)?.nameId ? undefined : { version: state.handleVersion, nameId };
+  },
   StoreRemoteActor: (turn) => ({ ...newRemoteActor(turn), ...(turn.oneIn(4) && { isSuspended: true }) }),
   ApplyDomainMeasure: ({ pick }) => ({ measure: pick(['suspend', 'limit', 'none', 'none']) }),
   UpdateProfile: (turn) => ({ ...profile(turn), data: turn.pick([undefined, null, JSON.stringify({ username: turn.marker() })]) }),

@@ -129,7 +129,7 @@ export async function writeRandomHistory(seed: number): Promise<History> {
     const unused = step > steps / 3 && choices.oneIn(5) ? round.filter((type) => !commandTypes.has(type)) : [];
     const [type, user] = [pick(unused) ?? pick(round)!, pick(choices.oneIn(20) ? users : present)!];
     if (step % 100 === 50) await changeAnnouncement(turnOf(user, time));
-    if (step % 12 === 0) await changeChannel(time);
+    if (step % 8 === 0) await changeChannel(time);
     if (step % 100 === 0) await changeInvitation(turnOf(user, time));
     // The first three users stay, so that their content is erased only by its own rules.
     if (users.indexOf(user) >= 3 || !/^Delete\w*Account$/.test(type)) await send(type, turnOf(user, time));

@@ -6,10 +6,11 @@ export type AudienceStep = 'public' | 'unlisted' | 'in-open-channel' | (typeof a
 
 export type Role = 'author' | 'viewer' | 'reposter' | 'other' | 'channel';
 
-/** One event. In a text, `@viewer` and `@other` stand for those users' handles. */
+/** One event. In a text, `@viewer` and `@other` stand for those users' first handles, and `@renamed` for the one that `renames` gives. */
 export type Step =
   | `${Role} ${'follows' | 'unfollows' | 'accepts' | 'removes' | 'hides' | 'blocks' | 'unblocks' | 'mutes' | 'promotes' | 'demotes'} ${Role}`
   | `${Role} ${'registers' | 'locks' | 'unlocks' | 'is-limited' | 'is-suspended' | 'is-restored' | 'is-deleted' | 'reposts'}`
+  | `${Role} ${'renames' | `${'takes' | 'forgets'} ${Role}`}`
   | `author ${'posts' | 'imports'} ${AudienceStep}${'' | ` replying-to ${Role}`}${'' | `: ${string}`}`
   | `author narrows ${'unlisted' | 'followers-only' | 'in-channel'}`
   | `author edits: ${string}`
@@ -105,6 +106,38 @@ export const cases: Readonly<Record<string, Case>> = {
   'mention removed by an edit': { steps: ['author posts followers-only: @viewer', 'author edits: hi'], visible: nowhere },
   'mention replaced by an edit': { steps: ['author posts followers-only: @viewer', 'author edits: @other'], visible: nowhere },
   'mentioned in an imported post': { steps: ['author imports followers-only: @viewer'], visible: exceptFeeds },
+
+  // A rename never changes who can read a post.
+  'mentioned, then renamed': { steps: ['author posts followers-only: @viewer', 'viewer renames'], visible: exceptFeeds },
+  'mentioned by the new name': { steps: ['viewer renames', 'author posts followers-only: @renamed'], visible: exceptFeeds },
+  'mentioned by a former name': { steps: ['viewer renames', 'author posts followers-only: @viewer'], visible: exceptFeeds },
+  'mentioned by a name that is forgotten later': {
+    steps: ['author posts followers-only: @viewer', 'viewer renames', 'viewer forgets viewer'],
+    visible: exceptFeeds,
+  },
+  'named by a forgotten name': {
+    steps: ['viewer renames', 'viewer forgets viewer', 'author posts followers-only: @viewer'],
+    visible: nowhere,
+  },
+  'took a name that an old post has': { steps: ['author posts followers-only: @renamed', 'viewer renames'], visible: nowhere },
+  'took the name of the mentioned user': {
+    steps: ['author posts followers-only: @other', 'other renames', 'viewer takes other', 'author edits: hi @other'],
+    visible: nowhere,
+  },
+  'mentioned by a released name': {
+    steps: ['other renames', 'viewer takes other', 'author posts followers-only: @other'],
+    visible: exceptFeeds,
+  },
+  'mentioned before a swap': {
+    steps: ['author posts followers-only: @viewer', 'viewer renames', 'other takes viewer', 'viewer takes other'],
+    visible: exceptFeeds,
+  },
+  'former name mentioned after a swap': {
+    steps: ['viewer renames', 'other takes viewer', 'viewer takes other', 'author posts followers-only: @viewer'],
+    visible: nowhere,
+  },
+  'renamed author, follower': { steps: [following, 'author renames', 'author posts followers-only'], visible: exceptPublic },
+  'renamed author, blocked': { steps: ['viewer blocks author', 'author renames', 'author posts public'], visible: nowhere },
 
   // A handle that nobody had when it was written is only text.
   'handle registered later': { steps: ['author posts followers-only: @viewer', 'viewer registers'], visible: nowhere },

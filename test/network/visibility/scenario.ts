@@ -1,5 +1,5 @@
 import type { DomainEvent } from '../../../src/events/event-types.ts';
-import { userStreamOf, type UserId } from '../../../src/events/ids.ts';
+import { nameIdOf, userStreamOf, type UserId } from '../../../src/events/ids.ts';
 import type { Position } from '../../../src/events/position.ts';
 import { type PostDetails, inChannel } from '../../../src/network/content/posts/details.ts';
 import type { PostId } from '../../../src/network/model/values/post-id.ts';
@@ -7,6 +7,8 @@ import { extractEntities } from '../../../src/text/entities.ts';
 import { handleOf, postIdOf, type Writer } from '../../integration/projections/writer.ts';
 import type { AudienceStep, Case, Role, Step } from './cases.ts';
 import { deriveChannelId } from '../../../src/network/model/values/channel.ts';
+import type { Handle } from '../../../src/platform/handle.ts';
+import { handlesIn } from '../../../src/text/addresses.ts';
 
 const roles: readonly Role[] = ['author', 'viewer', 'reposter', 'other'];
 
@@ -21,6 +23,9 @@ export class Scenario {
   readonly #firstNumber: number;
   #content: { text: string; details?: PostDetails } = { text: '' };
   #edits = 0;
+  /** The role that each name leads to after a rename, or null if it is forgotten. */
+  readonly #holders = new Map<Handle, string | null>();
+  readonly #handles = new Map<string, Handle>();
 
   constructor(writer: Writer, caseNumber: number, { steps, as }: Case) {
     this.#writer = writer;
@@ -47,14 +52,32 @@ export class Scenario {
     const [action = '', template = 'hello'] = step.split(': ');
     const [role, verb, ...rest] = action.split(' ');
     if (verb === 'registers') return this.#writer.register(this.#numberOf(role));
-    const text = template.replaceAll(/(?<=@)\w+/g, (name) => handleOf(this.#numberOf(name)));
-    return this.#writer.append(userStreamOf(this.#idOf(role)), [this.#eventOf(verb!, rest, text)]);
+    const text = template.replaceAll(/(?<=@)\w+/g, (name) => this.#nameOf(name));
+    const event = /^(?:renames|takes|forgets)$/.test(verb!) ? this.#handleEventOf(role!, verb!, rest[0]) : this.#eventOf(verb!, rest, text);
+    return this.#writer.append(userStreamOf(this.#idOf(role)), [event]);
+  }
+
+  #handleEventOf(role: string, verb: string, name = 'renamed'): DomainEvent {
+    const [handle, former] = [this.#nameOf(name), this.#handles.get(role) ?? this.#nameOf(role)];
+    const [nameId, formerId] = [nameIdOf(handle, this.#writer.log.namespace), nameIdOf(former, this.#writer.log.namespace)];
+    this.#holders.set(handle, verb === 'forgets' ? null : role);
+    if (verb === 'forgets') return { type: 'HandleForgotten', nameId };
+    this.#handles.set(role, handle);
+    return { type: 'HandleChanged', version: this.#holders.size, handle, nameId, former, formerId };
+  }
+
+  #nameOf(name: string): Handle {
+    return name === 'renamed' ? (`renamed.${this.#firstNumber}` as Handle) : handleOf(this.#numberOf(name));
   }
 
   #eventOf(verb: string, [object, , repliedTo]: readonly string[], text: string): DomainEvent {
     const { postId, authorId } = this;
     if (verb === 'posts' || verb === 'imports') {
       this.#content = { text, ...(object !== 'public' && { details: this.#audienceOf(object as Exclude<AudienceStep, 'public'>) }) };
+      const resolvedNames = [...this.#holders]
+        .filter(([name]) => handlesIn(text).includes(name))
+        .map(([name, holder]) => [name, holder === null ? null : handleOf(this.#numberOf(holder))] as const);
+      if (resolvedNames.length > 0) this.#content.details = { ...this.#content.details, resolvedNames };
       const inReplyTo = repliedTo && { postId: postIdOf(this.#numberOf(repliedTo)), authorId: this.#idOf(repliedTo) };
       return { type: 'PostCreated', postId, ...this.#content, ...(inReplyTo && { inReplyTo }), ...(verb === 'imports' && { history: {} }) };
     }

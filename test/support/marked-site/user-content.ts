@@ -32,6 +32,15 @@ export const writers: Readonly<Record<string, Writer>> = {
     return () => send('updateProfile', { name: 'Anonymous', bio: '', fields: [], avatar: null, header: null });
   },
 
+  /** The user ends with their first handle. Handles outlive their account, so `leaver` forgets the other one. */
+  async formerHandle({ handle, send, mark }) {
+    const former = mark('former handle');
+    for (const each of [former, handle]) await send('changeHandle', { handle: each });
+    const forget = () => send('forgetHandle', { handle: former });
+    if (handle === 'leaver') await forget();
+    return forget;
+  },
+
   async editedPost({ send, mark, upload }) {
     const text = `${mark('post')} #${mark('hashtag')} @${mark('mention')} https://example.org/${mark('link')}`;
     const input = { text, contentWarning: mark('warning'), media: [{ id: await upload('post image') }], commandId: mark('command id') };

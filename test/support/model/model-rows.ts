@@ -8,7 +8,7 @@ import type { ChannelKind } from '../../../src/network/feeds/notifications/notif
 
 export interface ModelUser {
   readonly id: UserId;
-  readonly handle: Handle;
+  handle: Handle;
   readonly place: string;
   readonly createdAt: number;
   /** Digests of the columns that hold texts. */

@@ -4,7 +4,7 @@ import { userIdOf, streamOwner, type UserId } from '../../../src/events/ids.ts';
 import type { AccountKey } from '../../../src/platform/handle.ts';
 import type { PostId } from '../../../src/network/model/values/post-id.ts';
 import { packPosition } from '../../../src/events/position.ts';
-import { extractEntities } from '../../../src/text/entities.ts';
+import { mentionedKeys } from '../../../src/network/content/posts/details.ts';
 import type { Findings } from '../../../src/operations/verify/findings.ts';
 import { applyToChannels } from './channel-model.ts';
 import { digestOf, digestsOf, type ModelChannel, type ModelPost, type ModelUser, type UserTexts, type When } from './model-rows.ts';
@@ -69,6 +69,7 @@ interface State {
 function applyEvent(state: State, id: UserId, event: UserEvent, when: When): string | undefined {
   if (event.type === 'UserRegistered') return register(state, id, event, when);
   if (event.type === 'ChannelCreated') return createChannel(state, id, event, when);
+  if (event.type === 'HandleClaimed' || event.type === 'HandleClaimsVoided') return undefined;
   const user = state.accounts.get(id);
   if (user === undefined) return 'comes before its user has registered';
   applyToChannels(state.channels, id, event, when.place);
@@ -122,6 +123,9 @@ function applyEvent(state: State, id: UserId, event: UserEvent, when: When): str
       return createPost(state, user, event, when);
     case 'PostDeleted':
       return deletePost(state, user, event.postId);
+    case 'HandleChanged':
+      user.handle = event.handle;
+      return undefined;
     case 'ProfileChanged':
       if (event.name !== undefined) user.texts.name = digestOf(event.name);
       if (event.bio !== undefined) user.texts.bio = digestOf(event.bio);
@@ -183,7 +187,7 @@ function createChannel(state: State, id: UserId, { access, posting }: EventOf<'C
 function createPost(state: State, author: ModelUser, event: EventOf<'PostCreated'>, { commit, place, time }: When): string | undefined {
   const { postId: id, text, inReplyTo } = event;
   if (state.posts.has(id)) return 'reuses the id of another post';
-  const mentioned = extractEntities(text).handles.map((handle) => userIdOf(handle as AccountKey, state.namespace));
+  const mentioned = mentionedKeys(event).map((key) => userIdOf(key, state.namespace));
   const parent = { inReplyTo: inReplyTo?.postId ?? null, parentAuthor: inReplyTo?.authorId ?? null };
   const marks = { likes: new Set<UserId>(), reposters: new Set<UserId>(), replies: 0 };
   const known = mentioned.filter((user) => state.users.has(user));

@@ -792,6 +792,35 @@ const version1: Record<
     recordedOf({ type: 'IdentityUnlinked' }),
   ],
   OriginRecorded: written('["OriginRecorded",1,"hash"]', { type: 'OriginRecorded', digest: 'hash' }),
+  HandleClaimed: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["HandleClaimed",1,"${otherId}",0,1]]]`,
+    recordedOf({ type: 'HandleClaimed', userId: otherId, version: 0, number: 1 }),
+  ],
+  HandleClaimsVoided: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["HandleClaimsVoided",1,1]]]`,
+    recordedOf({ type: 'HandleClaimsVoided', version: 1 }),
+  ],
+  HandleChanged: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["HandleChanged",1,1,"anna","${otherId}","ann","${otherId}",true,"command-line"]]]`,
+    recordedOf({
+      type: 'HandleChanged',
+      version: 1,
+      handle: 'anna' as AccountKey,
+      nameId: otherId,
+      former: 'ann' as AccountKey,
+      formerId: otherId,
+      keepsAddress: true,
+      by: 'command-line',
+    }),
+  ],
+  HandleForgotten: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["HandleForgotten",1,"${otherId}"]]]`,
+    recordedOf({ type: 'HandleForgotten', nameId: otherId }),
+  ],
+  HandleChangesSet: [
+    `[1,"handle-changes",3,8,1763700000123,null,[["HandleChangesSet",1,false]]]`,
+    { ...recordedOf({ type: 'HandleChangesSet', allowed: false }), stream: 'handle-changes' as StreamName },
+  ],
   SessionEnded: [
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["SessionEnded",1,"hash"]]]`,
     recordedOf({ type: 'SessionEnded', sessionId: 'hash' }),
@@ -1191,6 +1220,11 @@ describe('the codec', () => {
       AppAuthorized: [],
       ReportClosed: [],
       PasswordChanged: ['passwordHash'],
+      HandleClaimed: [],
+      HandleClaimsVoided: [],
+      HandleChanged: ['handle', 'former'],
+      HandleForgotten: [],
+      HandleChangesSet: [],
       SessionEnded: [],
       OriginRecorded: [],
       SessionsEnded: [],

@@ -198,6 +198,7 @@ test('every field that depends on the viewer is marked by its name or by @perVie
     'Post.line',
     'Post.linesAbove',
     'Post.linesBelow',
+    'Post.mentionRanges',
     'Post.mentions',
     'Post.othersInTalk',
     'Post.poll',

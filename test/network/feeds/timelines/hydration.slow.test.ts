@@ -147,6 +147,7 @@ async function setScene(): Promise<(readonly [UserId, DomainEvent])[][]> {
   await append(cleo, { type: 'PostReposted', ...open });
   const by = (user: UserId, fields: object, ...types: DomainEvent['type'][]) =>
     types.map((type) => [user, { type, ...fields } as DomainEvent] as const);
+  const newName = userIdOf('iris.b' as AccountKey, system.node.log.namespace);
   const follows = by(ada, { followeeId: iris }, 'UserFollowed');
   return [
     by(ada, open, 'PostLiked', 'PostLiked', 'PostUnliked', 'PostUnliked'),
@@ -168,6 +169,11 @@ async function setScene(): Promise<(readonly [UserId, DomainEvent])[][]> {
     by(jack, {}, 'AccountSuspended', 'AccountRestored'),
     by(jack, { postId: open.postId }, 'AnswerHidden', 'AnswerUnhidden'),
     by(cleo, { name: `Cleo ${random.float()}` }, 'ProfileChanged'),
+    [
+      ...by(iris, { version: 1, handle: 'iris.b', nameId: newName, former: 'iris', formerId: iris }, 'HandleChanged'),
+      ...by(iris, { version: 2, handle: 'iris', nameId: iris, former: 'iris.b', formerId: newName }, 'HandleChanged'),
+      ...by(iris, { nameId: newName }, 'HandleForgotten'),
+    ],
     by(jack, { postId: top.postId, number: 1, text: 'edited' }, 'PostEdited'),
     by(cleo, { postId: reply.postId, number: 1, text: 'edited too' }, 'PostEdited'),
     by(jack, { postId: newPostId(system.node.clock, random), text: 'one more', inReplyTo: open }, 'PostCreated'),
