@@ -74,14 +74,14 @@ describe.skipIf(!hasSnac)('with snac2', () => {
     await snac.mentions('Hello');
   });
 
-  test('bob keeps following ada after she is renamed, and mentions her by either name', async () => {
+  test('bob keeps following ada after she is renamed, and mentions her', async () => {
     expect(await ada.act('changeHandle', 'handle: "ada.king"')).toBeUndefined();
     await ada.post('Under a new name', { visibility: 'FOLLOWERS' });
-    await snac.shows('Under a new name');
-    for (const name of ['ada', 'ada.king']) {
-      await snac.api('POST', 'statuses', { status: `Calling @${name}@${system.host} by ${name.length} letters`, visibility: 'public' });
-      const { id } = await arrivesAtHome(ada, `by ${name.length} letters`);
-      expect(await readPost(ada, id, 'mentionRanges { user { handle } }')).toEqual({ mentionRanges: [{ user: { handle: 'ada.king' } }] });
-    }
+    const status = await snac.shows('Under a new name');
+    expect(status['account'].username).toBe('ada.king');
+    // snac2 reads no address with a port in a text, but a reply mentions its parent's author.
+    await snac.api('POST', 'statuses', { status: 'It suits you', in_reply_to_id: status['id'], visibility: 'private' });
+    const { id } = await arrivesAtHome(ada, 'It suits you');
+    expect(await readPost(ada, id, 'mentions { handle }')).toEqual({ mentions: [{ handle: 'ada.king' }] });
   });
 });
