@@ -21,6 +21,11 @@ export const exportUser: CommandModule = {
     const file = resolve(args.positionals[1] ?? `${handle}.zip`);
     const target = await adminOperationTarget(args);
     const result = await context.doOperation(exportOperation, { handle, file, publicUrl: target.config.publicUrl }, target);
-    return printResult(args, context, result, `Exported ${handle}'s data to ${file}. Links in the export point to ${result.publicUrl}.`);
+    return printResult(
+      args,
+      context,
+      result,
+      `Exported ${result.handle}'s data to ${file}. Links in the export point to ${result.publicUrl}.`,
+    );
   },
 };

@@ -14,6 +14,7 @@ import { jsonDocument, sanitizeLine } from '../../text/control-characters.ts';
 import { formatMinute } from '../../text/minute.ts';
 import { wholeNumber } from '../terminal/whole-number.ts';
 import { exportUser } from './user-export.ts';
+import { forgetHandle, rename } from './user-handles.ts';
 import { link } from './user-link.ts';
 import {
   defaultPageSize,
@@ -69,7 +70,7 @@ const create: CommandModule = {
     ...systemSettings,
     name: 'user create',
     summary: 'Create an account, even if registration is closed.',
-    positionals: [{ name: 'HANDLE', description: "the new user's handle, which cannot be changed later" }],
+    positionals: [{ name: 'HANDLE', description: "the new user's handle" }],
     options: { name: { placeholder: 'TEXT', description: 'display name (default: the handle)' }, ...passwordOption, ...jsonOption },
     notes: passwordNotes,
   },
@@ -166,7 +167,7 @@ const remove: CommandModule = {
   spec: {
     ...systemSettings,
     name: 'user delete',
-    summary: 'Permanently delete an account with its posts, likes and reposts. The handle can never be used again.',
+    summary: 'Permanently delete an account with its posts, likes and reposts. The handle stays reserved.',
     positionals: [{ name: 'HANDLE', description: 'the account to delete' }],
     options: { yes: { description: 'skip the confirmation prompt, which appears only on a terminal' }, ...jsonOption },
     notes: [
@@ -189,7 +190,19 @@ const remove: CommandModule = {
 export const group: CommandGroup = {
   name: 'user',
   summary: 'Manage accounts.',
-  actions: { list, create, password: setPassword, link, exempt, suspend, restore, export: exportUser, delete: remove },
+  actions: {
+    list,
+    create,
+    rename,
+    'forget-handle': forgetHandle,
+    password: setPassword,
+    link,
+    exempt,
+    suspend,
+    restore,
+    export: exportUser,
+    delete: remove,
+  },
 };
 
 /** `description` completes the sentence that is printed after the handle. */

@@ -3,6 +3,7 @@ import { giveResetLink } from '../../network/moderation/administration/service/r
 import { asOperator, toOperationError } from './as-operator.ts';
 import { handleArg, textArg, defineOperation, optional } from '../runtime/operation.ts';
 import { OperationFailed } from '../runtime/operation-failed.ts';
+import { findTypedAccount, noSuchUser } from './find-account.ts';
 
 export const resetLinkOperation = defineOperation(
   'reset-link',
@@ -10,10 +11,11 @@ export const resetLinkOperation = defineOperation(
   async (node, { handle, publicUrl = node.publicUrl ?? node.url }, context) => {
     if (publicUrl === undefined)
       throw new OperationFailed('URL_UNKNOWN', 'this node has no gateway, so the URL of the site is unknown: pass it with --public-url');
-    const result = await giveResetLink(asOperator(node, context), { handle, publicUrl });
+    const caller = asOperator(node, context);
+    if ((await findTypedAccount(caller, handle, 'current')) === undefined) throw noSuchUser(handle);
+    const result = await giveResetLink(caller, { handle, publicUrl });
     if (result.ok) return { handle, id: result.userId, url: result.url, expiresAt: new Date(result.expiresAt).toISOString() };
-    if (result.error.code === 'user-not-found' || result.error.code === 'account-deleted')
-      throw new OperationFailed('USER_NOT_FOUND', `there is no user "${handle}": run "starling user list" to see all users`);
+    if (result.error.code === 'user-not-found' || result.error.code === 'account-deleted') throw noSuchUser(handle);
     throw toOperationError(result, { 'account-suspended': `${handle} is suspended: run "starling user restore ${handle}" first` });
   },
 );

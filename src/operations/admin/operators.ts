@@ -1,10 +1,11 @@
 import { appointments } from '../../network/identity/roles/appointments.ts';
 import { appointOperator, removeOperator } from '../../network/identity/setup/operators.ts';
-import { findAccount, findAccountByHandle } from '../../network/moderation/decisions/accounts.ts';
+import { findAccount } from '../../network/moderation/decisions/accounts.ts';
 import { booleanArg, defineOperation, handleArg, requireReadSide } from '../runtime/operation.ts';
 import { OperationFailed } from '../runtime/operation-failed.ts';
 import { waitUntilReadable } from '../runtime/wait.ts';
 import { asOperator } from './as-operator.ts';
+import { findTypedAccount, noSuchUser } from './find-account.ts';
 import { findExternalIds } from '../../network/identity/external-users/queries.ts';
 
 export const listOperatorsOperation = defineOperation('list-operators', {}, async (node, _, context) => {
@@ -17,12 +18,11 @@ export const listOperatorsOperation = defineOperation('list-operators', {}, asyn
 export const setOperatorOperation = defineOperation(
   'set-operator',
   { handle: handleArg, remove: booleanArg },
-  async (node, { handle, remove }, context) => {
+  async (node, { handle: typed, remove }, context) => {
     const caller = asOperator(node, context);
-    await caller.waitForLogTail();
-    const account = await findAccountByHandle(caller.services, handle);
-    if (account === undefined || account.deleted)
-      throw new OperationFailed('USER_NOT_FOUND', `there is no user "${handle}": run "starling user list" to see all users`);
+    const account = await findTypedAccount(caller, typed, remove ? 'current or former' : 'current');
+    if (account === undefined || account.deleted) throw noSuchUser(typed);
+    const { handle } = account;
     if (account.suspended && !remove)
       throw new OperationFailed('ACCOUNT_SUSPENDED', `${handle} is suspended: run "starling user restore ${handle}" first`);
     if (remove && !(await appointments.read(node.log)).value.includes(account.id))

@@ -4,7 +4,6 @@ import type { CommandLine } from '../../network/identity/roles/caller.ts';
 import {
   createAccount,
   deleteAnyAccount,
-  explainMissingAccount,
   listAccounts,
   restoreAccount,
   setAccountPassword,
@@ -16,7 +15,8 @@ import { asOperator, toOperationError } from './as-operator.ts';
 import { handleArg, integerArg, booleanArg, textArg, defineOperation, optional, accountArg } from '../runtime/operation.ts';
 import { OperationFailed } from '../runtime/operation-failed.ts';
 import type { OperationName } from '../control/protocol.ts';
-import { hint } from '../../text/spelling-hint.ts';
+import type { UserId } from '../../events/ids.ts';
+import { requireAccount, type AcceptedHandles } from './find-account.ts';
 
 export const defaultPageSize = 100;
 export const pageSizeMax = 10_000;
@@ -37,50 +37,56 @@ export const listUsersOperation = defineOperation(
 export const createUserOperation = defineOperation(
   'create-user',
   { handle: handleArg, name: optional(textArg), password: textArg },
-  (node, input, context) =>
-    changeAccount(asOperator(node, context), input.handle, (caller) => createAccount(caller, input).catch(rethrowAsInvalidName)),
+  async (node, input, context) => {
+    const result = await createAccount(asOperator(node, context), input).catch(rethrowAsInvalidName);
+    if (!result.ok) throw toOperationError(result);
+    return { handle: input.handle, id: result.userId };
+  },
 );
 
 export const passwordOperation = defineOperation(
   'password',
   { handle: handleArg, password: textArg, endOtherWays: optional(booleanArg) },
   (node, { handle, password, endOtherWays: revokeOtherMethods = false }, context) =>
-    changeAccount(asOperator(node, context), handle, (caller) => setAccountPassword(caller, { handle, password, revokeOtherMethods })),
+    changeAccount(asOperator(node, context), handle, 'current', (caller, userId) =>
+      setAccountPassword(caller, { userId, password, revokeOtherMethods }),
+    ),
 );
 
 export const exemptOperation = defineOperation('exempt-user', { handle: accountArg, remove: booleanArg }, async (node, input, context) => {
-  const user = await changeAccount(asOperator(node, context), input.handle, (caller, handle) =>
-    setRateLimitExemption(caller, handle, !input.remove),
+  const user = await changeAccount(asOperator(node, context), input.handle, 'current or former', (caller, userId) =>
+    setRateLimitExemption(caller, userId, !input.remove),
   );
   return { ...user, exempt: !input.remove };
 });
 
-export const suspendOperation = defineAccountOperation('suspend-user', suspendAccount, 'is already suspended');
+export const suspendOperation = defineAccountOperation('suspend-user', 'current', suspendAccount, 'is already suspended');
 
-export const restoreOperation = defineAccountOperation('restore-user', restoreAccount, 'is not suspended');
+export const restoreOperation = defineAccountOperation('restore-user', 'current or former', restoreAccount, 'is not suspended');
 
-export const deleteUserOperation = defineAccountOperation('delete-user', deleteAnyAccount, 'is already deleted');
+export const deleteUserOperation = defineAccountOperation('delete-user', 'current', deleteAnyAccount, 'is already deleted');
 
-type AccountUseCase = (caller: CommandLine, handle: Handle) => Promise<AccountResult>;
+type AccountUseCase = (caller: CommandLine, userId: UserId) => Promise<AccountResult>;
 
-function defineAccountOperation(name: OperationName, useCase: AccountUseCase, unchangedMessage: string) {
+function defineAccountOperation(name: OperationName, accepted: AcceptedHandles, useCase: AccountUseCase, unchangedMessage: string) {
   return defineOperation(name, { handle: accountArg }, (node, { handle }, context) =>
-    changeAccount(asOperator(node, context), handle, useCase, unchangedMessage),
+    changeAccount(asOperator(node, context), handle, accepted, useCase, unchangedMessage),
   );
 }
 
 /** If `unchangedMessage` is set, the operation fails with it when there was nothing to change. */
-async function changeAccount(caller: CommandLine, handle: Handle, useCase: AccountUseCase, unchangedMessage?: string) {
-  const result = await useCase(caller, handle);
-  if (!result.ok) throw result.error.code === 'user-not-found' ? await missingAccountError(caller, handle) : toOperationError(result);
+async function changeAccount(
+  caller: CommandLine,
+  typed: Handle,
+  accepted: AcceptedHandles,
+  useCase: AccountUseCase,
+  unchangedMessage?: string,
+) {
+  const { id, handle } = await requireAccount(caller, typed, accepted);
+  const result = await useCase(caller, id);
+  if (!result.ok) throw toOperationError(result);
   if (!result.changed && unchangedMessage !== undefined) throw new OperationFailed('UNCHANGED', `${handle} ${unchangedMessage}`);
-  return { handle, id: result.userId };
-}
-
-async function missingAccountError(caller: CommandLine, handle: Handle): Promise<OperationFailed> {
-  const explanation = await explainMissingAccount(caller, handle);
-  if (explanation === 'deleted') return new OperationFailed('USER_DELETED', `the account ${handle} has been permanently deleted`);
-  return new OperationFailed('USER_NOT_FOUND', `there is no user "${handle}"${hint(handle, explanation)}`);
+  return { handle, id };
 }
 
 function rethrowAsInvalidName(error: Error): never {

@@ -1,7 +1,8 @@
 import { UsageError } from '../../config/usage-error.ts';
 import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
-import { parseUserId, streamOwner, userIdOf, userStreamOf, type StreamName, type UserId } from '../../events/ids.ts';
+import { parseUserId, streamOwner, userStreamOf, type StreamName, type UserId } from '../../events/ids.ts';
 import { parseAccountInput } from '../../network/model/lookups.ts';
+import { readLoggedHolder } from '../../network/moderation/administration/logged-handles.ts';
 import { readCommits } from '../log-copy/read-commits.ts';
 
 /**
@@ -10,7 +11,7 @@ import { readCommits } from '../log-copy/read-commits.ts';
  */
 export async function findUser(log: EventLog, text: string, signal: AbortSignal): Promise<UserId> {
   const handle = parseAccountInput(text);
-  const userId = parseUserId(text) ?? (handle && userIdOf(handle, log.namespace));
+  const userId = parseUserId(text) ?? (handle && (await readLoggedHolder(log, handle))?.id);
   if (userId && (await log.head(userStreamOf(userId))) !== 'no-stream') return userId;
   const linkedId = await findLinkedUser(log, text, signal);
   if (linkedId === undefined)

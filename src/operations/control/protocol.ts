@@ -47,6 +47,8 @@ export const operationNames = [
   'create-user',
   'password',
   'reset-link',
+  'rename-user',
+  'forget-handle',
   'exempt-user',
   'suspend-user',
   'restore-user',

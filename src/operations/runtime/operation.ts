@@ -57,7 +57,7 @@ export function handleArg(value: unknown, name: string): Handle {
   if (handle !== undefined) return handle;
   throw new OperationFailed(
     'HANDLE_INVALID',
-    `${JSON.stringify(value)} is not a valid handle: use 1 to ${limits.handleLengthMax} characters from a-z, 0-9 and _`,
+    `${JSON.stringify(value)} is not a valid handle: use 1 to ${limits.handleLengthMax} characters from a-z, 0-9 and _, with single dots inside`,
   );
 }
 

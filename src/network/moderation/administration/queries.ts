@@ -1,3 +1,4 @@
+import { NIL } from 'uuid';
 import type { Handle } from '../../../platform/handle.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { PostId } from '../../model/values/post-id.ts';
@@ -24,6 +25,8 @@ export interface AccountFilter {
   readonly newest: boolean;
   /** The last handle of the previous page. */
   readonly after: Handle | null;
+  /** The account that `after` leads to. */
+  readonly afterId: UserId | null;
   readonly count: number;
 }
 
@@ -37,16 +40,16 @@ const startsWith = (prefix: string) => `host is null and handle >= ${prefix} and
 /** Excludes deleted accounts. `total` counts all pages. */
 export async function readAccounts(
   db: Queryable,
-  { prefix, onlySuspended, newest, after, count }: AccountFilter,
+  { prefix, onlySuspended, newest, after, afterId, count }: AccountFilter,
 ): Promise<{ readonly accounts: readonly AccountRow[]; readonly total: number }> {
   const matching = `from ${usersWithStatus} where ${startsWith('$1::text')} and ${onlySuspended ? isSuspended : isNotDeleted}`;
-  const afterCursor = newest ? `users.place < (select place from ${live}.users where handle = $2)` : 'handle > $2';
+  const afterCursor = newest ? `users.place < (select place from ${live}.users where id = $2::uuid)` : 'handle > $2';
   // The driver returns float8 as a number, but bigint as a string.
   const accounts = await db.query<AccountRow>({
     text: `select id, handle, name, created_at::float8 as "createdAt", post_count::float8 as posts,
       follower_count::float8 as followers, following_count::float8 as following, state is not null as suspended
       ${matching} and ($2::text is null or ${afterCursor}) order by ${newest ? 'users.place desc' : 'handle'} limit $3`,
-    values: [prefix, after, count],
+    values: [prefix, newest ? after && (afterId ?? NIL) : after, count],
   });
   const countInactive = (states: string) =>
     `(select count(*) from ${live}.absences join ${live}.users on id = user_id where ${startsWith('$1::text')} and ${states})`;
@@ -56,11 +59,6 @@ export async function readAccounts(
     : `(select count(*) from ${live}.users where ${startsWith('$1::text')}) - ${countInactive(`not (${isSuspended})`)}`;
   const [all] = await db.query<{ total: string }>({ text: `select ${total} as total`, values: [prefix] });
   return { accounts, total: Number(all!.total) };
-}
-
-export async function isDeletedAccount(db: Queryable, handle: Handle): Promise<boolean> {
-  const text = `select from ${usersWithStatus} where handle = $1 and not ${isNotDeleted}`;
-  return (await db.query({ text, values: [handle] })).length > 0;
 }
 
 /** Candidates for a mistyped handle: those of nearly the same length. */

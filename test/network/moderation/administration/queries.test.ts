@@ -22,6 +22,7 @@ test('lists and counts accounts without deleted ones, and finds similar handles'
       onlySuspended: false,
       newest: false,
       after: null,
+      afterId: null,
       count: 3,
       ...filter,
     });

@@ -7,6 +7,8 @@ import { findPostIdAt } from '../../../content/posts/position-queries.ts';
 import { parsePostPath } from '../../../content/posts/path.ts';
 import { readNumericIds } from '../../../instance/rewinds/setting.ts';
 import { findRemovedPostIdAt } from '../../../content/removals/queries.ts';
+import { hasHadHandle } from '../../../identity/handles/queries.ts';
+import { findAccountByHandle } from '../../decisions/accounts.ts';
 
 /** Accepts the id or URL of a live or removed post. */
 export async function deleteAnyPost(
@@ -21,8 +23,12 @@ export async function deleteAnyPost(
   return toResult(reply, 'id', { postId, author: author.handle });
 }
 
-async function findByUrl({ services: { database, evidenceLog } }: CommandLine, url: string): Promise<PostId | undefined> {
+async function findByUrl({ services }: CommandLine, url: string): Promise<PostId | undefined> {
+  const { database, evidenceLog } = services;
   const { handle = '', position } = parsePostPath(url.slice(url.lastIndexOf('/@')), await readNumericIds(evidenceLog)) ?? {};
-  const postId = position && ((await findPostIdAt(database, position)) ?? (await findRemovedPostIdAt(database, position, handle)));
-  return postId && (await findAuthor(database, postId))?.handle === handle ? postId : undefined;
+  if (position === undefined) return undefined;
+  const current = (await findAccountByHandle(services, handle))?.handle ?? handle;
+  const postId = (await findPostIdAt(database, position)) ?? (await findRemovedPostIdAt(database, position, current));
+  const author = postId && (await findAuthor(database, postId));
+  return author && (author.handle === handle || (await hasHadHandle(services, author.id, handle))) ? postId : undefined;
 }

@@ -1,0 +1,48 @@
+import { readName } from '../../network/identity/handles/queries.ts';
+import { changeHandle } from '../../network/identity/handles/service/change.ts';
+import { forgetHandle } from '../../network/identity/handles/service/forget.ts';
+import { findAccount } from '../../network/moderation/decisions/accounts.ts';
+import { booleanArg, defineOperation, handleArg } from '../runtime/operation.ts';
+import { asOperator, toOperationError } from './as-operator.ts';
+import { requireAccount } from './find-account.ts';
+
+/** `former` is null if the account had the handle already. `displaced` is the account that had it until now, with its generated handle. */
+export const renameOperation = defineOperation(
+  'rename-user',
+  { handle: handleArg, newHandle: handleArg, takeOver: booleanArg },
+  async (node, { handle, newHandle, takeOver }, context) => {
+    const caller = asOperator(node, context);
+    const { database } = caller.services;
+    const { id } = await requireAccount(caller, handle, 'current or former');
+    const { owner } = await readName(caller.services, newHandle);
+    const other = owner && owner.id !== id ? owner : undefined;
+    const result = await changeHandle(caller, { user: id, handle: newHandle, takeOver });
+    if (!result.ok)
+      throw toOperationError(result, {
+        'handle-taken': `another account has the handle "${newHandle}": add --take-over to give that account a generated handle`,
+        'handle-reserved':
+          other && !takeOver
+            ? `"${newHandle}" is reserved for the account that had it last: add --take-over to use it anyway`
+            : `someone has applied for an account with the handle "${newHandle}": decide on that request first`,
+      });
+    const displaced = other?.isCurrent && !other.isDeleted ? await findAccount(database, other.id) : undefined;
+    return {
+      handle: newHandle,
+      id,
+      former: result.former ?? null,
+      ...(displaced && { displaced: { handle: displaced.handle, id: displaced.id } }),
+    };
+  },
+);
+
+export const forgetHandleOperation = defineOperation(
+  'forget-handle',
+  { handle: handleArg, former: handleArg },
+  async (node, { handle, former }, context) => {
+    const caller = asOperator(node, context);
+    const account = await requireAccount(caller, handle, 'current or former');
+    const result = await forgetHandle(caller, { user: account.id, handle: former });
+    if (!result.ok) throw toOperationError(result, { 'not-a-former-handle': `"${former}" is not a former handle of ${account.handle}` });
+    return { handle: account.handle, id: account.id, forgotten: former };
+  },
+);
