@@ -50,7 +50,7 @@ export const settings = {
     flag: 'operators',
     placeholder: 'LIST',
     description:
-      'comma-separated handles of operators, in addition to those from "starling setup" and "starling operator add". Operators can moderate, appoint moderators, change site settings and view the operations dashboard. Create these accounts with "starling user create". An account with an external id gets no role from this list. Use * for a public dashboard (default: none; --demo always uses *)',
+      'comma-separated handles of operators, in addition to those from "starling setup" and "starling operator add". Operators can moderate, appoint moderators, change site settings and view the operations dashboard. Create these accounts with "starling user create". A handle gives no role if its account has an external id, or if several accounts have had it. Use * for a public dashboard (default: none; --demo always uses *)',
   },
   serverKeys: {
     environment: 'STARLING_SERVER_KEYS',
@@ -245,7 +245,7 @@ export const settings = {
     environment: 'STARLING_SUGGEST',
     flag: 'suggest',
     placeholder: 'LIST',
-    description: 'comma-separated handles of accounts that are suggested to new users',
+    description: 'comma-separated handles of accounts that are suggested to new users. A handle that several accounts have had is ignored',
   },
   timelineMemory: {
     environment: 'STARLING_TIMELINE_MEMORY',

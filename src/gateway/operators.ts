@@ -5,6 +5,8 @@ import { apiError } from './errors.ts';
 
 /** The users listed in `--operators`, and those whom the event log appoints. */
 export class Operators {
+  /** The handles in `--operators`. */
+  readonly handles: readonly Handle[];
   readonly #isDashboardPublic: boolean;
   readonly #configured: readonly UserId[];
   readonly #former: readonly UserId[];
@@ -16,7 +18,8 @@ export class Operators {
   constructor(handles: readonly Handle[] | 'everybody', namespace: string, formerHandles: readonly Handle[] = []) {
     this.#former = formerHandles.map((handle) => nameIdOf(handle, namespace));
     this.#isDashboardPublic = handles === 'everybody';
-    this.#configured = handles === 'everybody' ? [] : handles.map((handle) => nameIdOf(handle, namespace));
+    this.handles = handles === 'everybody' ? [] : handles;
+    this.#configured = this.handles.map((handle) => nameIdOf(handle, namespace));
     this.#named = this.#eligible = this.#configured;
   }
 
@@ -35,11 +38,9 @@ export class Operators {
     this.#update();
   }
 
-  /** Lets `findEligible` choose which of the configured users get the role. Until it has succeeded, none of them does. */
-  async screen(findEligible: (configured: readonly UserId[]) => Promise<readonly UserId[]>): Promise<void> {
-    this.#eligible = undefined;
-    this.#update();
-    this.#eligible = await findEligible(this.#configured);
+  /** Sets the accounts that get the role from `--operators`. Undefined gives it to nobody, while they are being looked up. */
+  setEligible(userIds: readonly UserId[] | undefined): void {
+    this.#eligible = userIds;
     this.#update();
   }
 
@@ -52,8 +53,8 @@ export class Operators {
   }
 
   /** Operators' handles are reserved, because anyone who registered one would become an operator. A new operator may take a former one. */
-  isReserved(userId: UserId, becomesOperator = false): boolean {
-    return [this.#configured, becomesOperator ? [] : this.#former, this.named].some((ids) => ids.includes(userId));
+  isReserved(nameId: UserId, becomesOperator = false): boolean {
+    return [this.#configured, becomesOperator ? [] : this.#former, this.named].some((ids) => ids.includes(nameId));
   }
 
   /** @throws FORBIDDEN unless the viewer is an operator. */

@@ -10,7 +10,7 @@ import type { LoadedExtension } from '../network/extension/module/load.ts';
 import { noteFederationOff } from '../network/federation/delivery/outbox/checkpoint.ts';
 import { isRevoked } from '../network/identity/accounts/ended-sessions.ts';
 import { applyOperatorChanges } from '../network/identity/accounts/issuers.ts';
-import { describeRefusedOperators } from '../network/identity/external-users/operators.ts';
+import { describeRefusedOperators, describeRefusedSuggestions } from '../network/identity/external-users/operators.ts';
 import { actAs } from '../network/identity/external-users/service/sessions.ts';
 import { loadGatewayJobs } from '../network/jobs.ts';
 import type { JobServices } from '../network/model/jobs/job.ts';
@@ -51,7 +51,11 @@ async function start(wiring: Wiring): Promise<StartedApi> {
   if ((engine.siblings ?? noSiblings).isFirst) {
     await applyOperatorChanges(services);
     // An unavailable log is reported separately.
-    for (const warning of await describeRefusedOperators(ports.log, config.operators).catch(() => [])) ports.logger.warn({}, warning);
+    const warnings = Promise.all([
+      describeRefusedOperators(ports.log, config.operators),
+      describeRefusedSuggestions(ports.log, config.suggested),
+    ]);
+    for (const warning of (await warnings.catch(() => [])).flat()) ports.logger.warn({}, warning);
   }
   await startJobs(await loadGatewayJobs(services, config), ports, stack);
   return {

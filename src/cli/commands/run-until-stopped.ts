@@ -1,5 +1,4 @@
 import { ConfigError, type Config } from '../../config/config.ts';
-import { userIdOf, userStreamOf } from '../../events/ids.ts';
 import { limits } from '../../config/limits.ts';
 import { createLogger } from '../../platform/logger.ts';
 import { describePlan } from '../../node/cores/plan.ts';
@@ -142,8 +141,9 @@ async function offerSetup({ node, runOperation }: LocalNode, config: Config, sig
 /** Returns a hint for each configured operator who has no account yet. */
 async function missingOperators({ log, url }: Node, { operators }: Config): Promise<string[]> {
   if (operators === 'everybody' || url === undefined) return [];
-  const heads = await Promise.all(operators.map((handle) => log.head(userStreamOf(userIdOf(handle, log.namespace))))).catch(() => []);
-  const missing = operators.filter((_, index) => heads[index] === 'no-stream');
+  const { readEveryHolder } = await import('../../network/moderation/administration/logged-handles.ts');
+  const holders = await Promise.all(operators.map((handle) => readEveryHolder(log, handle))).catch(() => []);
+  const missing = operators.filter((_, index) => holders[index]?.length === 0);
   return missing.map((handle) => `The operator "${handle}" has no account yet. Create it with: npx starling user create ${handle}`);
 }
 

@@ -1,6 +1,5 @@
-import type { Handle } from '../../../platform/handle.ts';
 import type { UserId } from '../../../events/ids.ts';
-import { textArray, type Queryable } from '../../../projections/postgres/database.ts';
+import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
 import { doesFollow, isHidden, isLimited } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import { hasRequested } from '../../graph/follow-requests/queries.ts';
@@ -43,9 +42,12 @@ const sources = {
       where next.followee not in (select followee from ${live}.follows where follower = $1)
       group by 1 order by ways desc, id limit ${candidatesMax}) found`,
 
+  // As in `--operators`, a handle means the only account that has ever had it.
   CHOSEN: `
-    select id, -number as score, '{}'::text[] as through
-    from unnest($4::text[]) with ordinality as chosen (handle, number) join ${live}.users on users.handle = chosen.handle`,
+    select id, -min(number) as score, '{}'::text[] as through from (
+      select (array_agg(id))[1] as id, number from unnest($4::uuid[]) with ordinality as chosen (name_id, number), lateral (
+        select id from ${live}.users where id = chosen.name_id union select user_id from ${live}.handles where name_id = chosen.name_id) holders
+      group by number having count(*) = 1) found group by id`,
 
   // The score counts distinct users, so posting often or replying to oneself does not raise it. Replies and mentions without a like or
   // repost are ignored, because they may be abusive.
@@ -91,8 +93,8 @@ const exclusionsFor = (source: Suggestion['source']) =>
 
 interface SuggestionOptions {
   readonly count: number;
-  /** The operators' recommendations. */
-  readonly chosen: readonly Handle[];
+  /** The operators' recommendations, by `nameIdOf`. */
+  readonly chosen: readonly UserId[];
   readonly includesNewMembers: boolean;
   /** Milliseconds since the epoch. */
   readonly now: number;
@@ -111,7 +113,7 @@ export async function findSuggestions(
       text: `select through, ${userColumns} from (
           select * from (${sources[source]} order by score desc, id offset 0) candidate where (${exclusionsFor(source)}) is not true limit $3
         ) best join ${live}.users using (id) order by score desc, id`,
-      values: [viewer, Math.round(now - moderationWindowMs), count, ...(source === 'CHOSEN' ? [textArray(chosen)] : [])],
+      values: [viewer, Math.round(now - moderationWindowMs), count, ...(source === 'CHOSEN' ? [plainArray(chosen)] : [])],
     });
     for (const row of rows) if (!found.has(row.user_id)) found.set(row.user_id, { user: userRow(row), source, through: row.through });
   }
