@@ -341,7 +341,7 @@ interface EventData {
   };
   /** The account was created. It is public, and has an empty bio and no images. */
   'user.created': {
-    /** The handle. */
+    /** The first handle. Empty if it has been forgotten since. */
     readonly handle: string;
     /** The display name. */
     readonly name: string;
@@ -358,6 +358,8 @@ interface EventData {
     /** The display name. */
     readonly name: string;
   };
+  /** One of the user's former handles must no longer be connected with them. The event does not say which, so delete all former handles and display names that you have stored for this user. Earlier events no longer contain it. */
+  'user.handle_forgotten': Record<string, never>;
   /** The user is no longer limited. */
   'user.limit_removed': Record<string, never>;
   /** A moderator limited the user. Only their followers can now read their posts. */
@@ -368,6 +370,13 @@ interface EventData {
   'user.privacy_changed': {
     /** True if the account is private, as in `User.locked`. New follows are then requests. Always true for a remote user, whose server has to accept each follow. */
     readonly locked: boolean;
+  };
+  /** The user's handle changed. Another user may have had it before, so identify users by `userId`. */
+  'user.renamed': {
+    /** The new handle. Empty if it has been forgotten since. */
+    readonly handle: string;
+    /** The handle until now. Empty if it has been forgotten. */
+    readonly formerHandle: string;
   };
   /** The suspension ended. Everything that it hid is visible again. */
   'user.restored': Record<string, never>;

@@ -8,8 +8,11 @@ export const accountPublicEvents = [
     from: 'UserRegistered',
     description: 'The account was created. It is public, and has an empty bio and no images.',
     when: ({ handle }) => !isRemoteHandle(handle),
-    fields: { handle: ['string', 'The handle.'], name: ['string', 'The display name.'] },
-    toData: ({ handle, name }) => ({ handle, name }),
+    fields: { handle: ['string', 'The first handle. Empty if it has been forgotten since.'], name: ['string', 'The display name.'] },
+    toData: ({ handle: key, name }, { events }) => ({
+      handle: events.find((event) => event.type === 'HandleChanged')?.handle ?? key,
+      name,
+    }),
   }),
   publicEvent({
     type: 'user.discovered',

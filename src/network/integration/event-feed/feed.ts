@@ -8,6 +8,7 @@ import { hint } from '../../../text/spelling-hint.ts';
 import type { PublicEvent } from '../../model/declarations/public-event.ts';
 import { Cursors, commitNumberOf } from './cursor.ts';
 import { FeedError } from './feed-error.ts';
+import { hideForgottenHandles } from './forgotten-handles.ts';
 import { LogReaders } from './log-readers.ts';
 import { isPostOf, type LookupPorts } from './lookups.ts';
 import { Owners } from './owners.ts';
@@ -55,6 +56,7 @@ export class EventFeed {
       logId: ports.log.id,
       cursors: new Cursors(ports.log),
       isPostOf: (authorId, id) => isPostOf(ports, authorId, id),
+      hideForgottenHandles: (commits) => hideForgottenHandles(ports, commits),
       owners: new Owners(ports),
     };
   }

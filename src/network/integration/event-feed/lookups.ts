@@ -39,3 +39,18 @@ export async function findLinks(
   });
   return { checkpoint: unpackCommitNumber(rows?.[0]?.checkpoint ?? '0'), links: new Map(rows?.map((row) => [row.userId, row])) };
 }
+
+/** Returns those of the users who have a forgotten handle as of `checkpoint`. */
+export async function findForgetters(
+  { log, database }: LookupPorts,
+  userIds: readonly UserId[],
+): Promise<{ checkpoint: number; userIds: ReadonlySet<UserId> }> {
+  const rows = await database?.query<{ checkpoint: string | null; userIds: UserId[] }>({
+    name: 'forgotten handles for the event feed',
+    text: `select place as checkpoint,
+        array(select user_id::text from ${live}.handles where user_id = any($1::uuid[]) and handle is null) as "userIds"
+      from starling.checkpoints where projection = '${live}' and log_id = $2`,
+    values: [plainArray(userIds), log.id],
+  });
+  return { checkpoint: unpackCommitNumber(rows?.[0]?.checkpoint ?? '0'), userIds: new Set(rows?.[0]?.userIds) };
+}

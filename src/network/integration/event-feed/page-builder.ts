@@ -1,6 +1,6 @@
 import { limits } from '../../../config/limits.ts';
 import type { RecordedCommit } from '../../../events/event-log.ts';
-import type { EventType } from '../../../events/event-types.ts';
+import type { DomainEvent, EventType } from '../../../events/event-types.ts';
 import type { LogId, StreamName } from '../../../events/ids.ts';
 import { formatPosition } from '../../../events/position.ts';
 import { isRedacted } from '../../../events/redaction.ts';
@@ -15,6 +15,7 @@ export interface PagePorts extends Pick<PublicEventContext, 'isPostOf'> {
   readonly logId: LogId;
   readonly cursors: Cursors;
   readonly owners: Owners;
+  readonly hideForgottenHandles: (commits: readonly RecordedCommit[]) => Promise<ReadonlyMap<RecordedCommit, readonly DomainEvent[]>>;
 }
 
 export interface PageOptions {
@@ -49,13 +50,15 @@ export class PageBuilder {
   async add(commits: readonly RecordedCommit[]): Promise<void> {
     const last = commits.at(-1);
     if (last === undefined) return;
-    const { isPostOf, owners } = this.#ports;
+    const { isPostOf, owners, hideForgottenHandles } = this.#ports;
     const matches = this.#match(commits);
     await owners.complete(matches);
+    const hidden = await hideForgottenHandles(matches.map(({ commit }) => commit));
     for (const match of matches) {
       const { commit, index, declaration } = match;
-      const data = declaration.toData(commit.events[index]!, { time: commit.time, events: commit.events, isPostOf });
-      const json = this.#serialize(match, data instanceof Promise ? await data : data);
+      const events = hidden.get(commit) ?? commit.events;
+      const data = declaration.toData(events[index]!, { time: commit.time, events, isPostOf });
+      const json = this.#serialize(match, data instanceof Promise ? await data : data, hidden.has(commit) || isRedacted(commit));
       this.isFull = !this.writer.add(json, this.#options.bytesMax);
       if (this.isFull) return;
       this.reached = match;
@@ -88,13 +91,13 @@ export class PageBuilder {
   }
 
   /** Only `externalId` and `data` can need escaping, so the other fields skip the slower `JSON.stringify`. */
-  #serialize(match: Match, data: object): string {
+  #serialize(match: Match, data: object, redacted: boolean): string {
     const { cursors, logId } = this.#ports;
     const { commit, index, declaration, owner } = match;
     const externalId = externalIdAt(owner, commit.commit);
     const position = formatPosition({ logId, commit: commit.commit, index });
     const head = `{"id":"${cursors.format(match)}","type":"${declaration.type}","time":"${toIsoTime(commit.time)}","position":"${position}`;
-    const flag = isRedacted(commit) ? ',"redacted":true' : '';
+    const flag = redacted ? ',"redacted":true' : '';
     return `${head}","userId":"${owner.userId}","externalId":${externalId ? JSON.stringify(externalId) : 'null'},"data":${JSON.stringify(data)}${flag}}`;
   }
 }

@@ -37,6 +37,10 @@ export class Copy {
         return users.set(userId, { ...data, externalId, bio: '', avatarId: null, locked: false, suspended: false, limited: false });
       case 'user.linked':
         return Object.assign(user, { externalId });
+      case 'user.renamed':
+        return Object.assign(user, { handle: data.handle });
+      case 'user.handle_forgotten':
+        return undefined;
       case 'user.updated':
         return Object.assign(user, data);
       case 'user.privacy_changed':
