@@ -30,6 +30,12 @@ interface MigrationContext extends SortContext {
 const carriedMax = 250;
 
 /**
+ * A later row may give up the handle that a user's row wants. Such rows are tried again together, after the last user and before anything
+ * that needs their accounts. This bounds their memory.
+ */
+const contestedMax = 100_000;
+
+/**
  * Checks the whole file, and then applies its rows by type and date, whatever their order in the file. It sorts them on disk.
  * @throws {ImportFileError}, and the errors of `migrateRows`.
  */
@@ -65,17 +71,25 @@ export async function migrateFile(pass: Pass, path: string, context: MigrationCo
   for (let isLastRound = false; queue.size > 0;) {
     const [deferred, createdBefore] = [new RowQueue(pass, context), summary.created];
     let carried: MigrationRow[][] = [];
-    await queue.drain(async (next) => {
+    let contested: MigrationRow[] = [];
+    async function migrate(next: readonly MigrationRow[]): Promise<void> {
       report();
-      const rows = [...carried.flat(), ...next];
+      const lastType = next.at(-1)?.type;
+      const settlesHandles = lastType !== 'user' || contested.length >= contestedMax;
+      const rows = [...(settlesHandles ? contested.splice(0) : []), ...carried.flat(), ...next];
       const result = await migrateRows(pass, rows);
       for (const name of ['created', 'updated', 'unchanged'] as const) summary[name] += result[name];
-      const waits = new Set(result.rejected.flatMap(({ code, line }) => (code === 'post-not-found' && !isLastRound ? line : [])));
-      await addRejected(result.rejected.filter(({ line }) => !waits.has(line)));
+      const linesWith = (wanted: Rejected['code']) => new Set(result.rejected.flatMap(({ code, line }) => (code === wanted ? line : [])));
+      const waits = isLastRound ? new Set() : linesWith('post-not-found');
+      const contests = settlesHandles || pass.mode !== 'update' ? new Set() : linesWith('handle-taken');
+      await addRejected(result.rejected.filter(({ line }) => !waits.has(line) && !contests.has(line)));
+      contested = contested.concat(rows.filter(({ line }) => contests.has(line)));
       const waiting = groupByIdentity(rows.filter(({ line }) => waits.has(line)));
-      carried = next.at(-1)!.type === 'post' || next.at(-1)!.type === 'repost' ? waiting.splice(-carriedMax) : [];
+      carried = lastType === 'post' || lastType === 'repost' ? waiting.splice(-carriedMax) : [];
       for (const group of waiting) deferred.add(group);
-    });
+    }
+    await queue.drain(migrate);
+    if (contested.length > 0) await migrate([]);
     for (const group of carried) deferred.add(group);
     [queue, isLastRound] = [deferred, summary.created === createdBefore];
   }

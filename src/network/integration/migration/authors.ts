@@ -32,6 +32,7 @@ export async function resolveAuthors(
   for (const [{ id, locked, deleted }, outcome] of [...outcomes].filter(([row]) => !outdated.has(row))) {
     // If an account outlives the row that deletes it, that user's posts must not be published.
     if (deleted) add(id, !(known.has(id) && before.get(id)!.wasDeleted), locked);
+    else if (codeOf(outcome) === 'handle-taken') add(id, !known.has(id), locked);
     else if (codeOf(outcome) !== 'outdated') add(id, !understood.has(codeOf(outcome)), locked);
   }
   if (mode !== 'compare') {

@@ -14,6 +14,7 @@ import { planLikes } from './plans/reactions.ts';
 import { planRecords } from './plans/records.ts';
 import { planUsers } from './plans/users.ts';
 import { reconcile } from './reconcile.ts';
+import { renameUsers } from './renames.ts';
 import { referencesOf } from './rows/identity.ts';
 import type { InvalidRows } from './rows/invalid-rows.ts';
 import type { MigrationRow, PostRow, RowType } from './rows/types.ts';
@@ -46,7 +47,8 @@ export async function migrateRows(pass: Pass, rows: readonly MigrationRow[], inv
   await waitForLogTail(pass.services);
   if (invalid && pass.mode !== 'compare') await recordInvalidRows(pass.services, invalid);
   const references = rows.map((row) => referencesOf(row));
-  const ofUsers = await apply(pending('user'), planUsers(pass));
+  const renames = await renameUsers(pass, pending('user'));
+  const ofUsers = await apply(pending('user'), planUsers(pass, renames));
   const authors = await resolveAuthors(
     pass,
     references.flatMap(({ user }) => user),
@@ -79,7 +81,8 @@ export async function migrateRows(pass: Pass, rows: readonly MigrationRow[], inv
   await apply(pending('post', 'repost'), planPosts(batch, new Map(gone.flatMap((row) => (row.deleted ? [[row.id, row]] : [])))));
   await apply(pending('like'), planLikes(batch));
   await apply(pending('record'), planRecords(batch));
-  for (const row of narrowed) if (outcomes.get(row) === 'unchanged') outcomes.set(row, 'updated');
+  const renamed = [...renames].flatMap(([row, result]) => (result === 'renamed' ? row : []));
+  for (const row of [...narrowed, ...renamed]) if (outcomes.get(row) === 'unchanged') outcomes.set(row, 'updated');
   return summarize(outcomes);
 }
 

@@ -9,12 +9,13 @@ import type { DataJson } from '../../model/values/data.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import type { PostId } from '../../model/values/post-id.ts';
 import { isDeleted } from '../../visibility/accounts-sql.ts';
-import type { Handle } from '../../../platform/handle.ts';
+import type { AccountKey, Handle } from '../../../platform/handle.ts';
 import type { RemovalAuthority } from '../../content/removals/authority.ts';
 import type { LockAuthority } from '../../content/thread-locks/events.ts';
 import { lockOf } from '../../content/thread-locks/queries.ts';
 import type { ReplyRule } from '../../content/threads/events.ts';
 import { deletedAsOf, isGone } from './deletions/table.ts';
+import type { ResolvedName } from '../../model/values/resolved-names.ts';
 
 interface Restorable {
   /** Null unless a row has deleted it. See `DeletionDeferred`. */
@@ -23,6 +24,7 @@ interface Restorable {
 
 export interface KnownUser extends Restorable {
   readonly userId: UserId;
+  readonly key: AccountKey;
   readonly handle: Handle;
   readonly name: string;
   readonly bio: string;
@@ -49,6 +51,7 @@ export interface KnownPost extends Restorable {
   readonly media: NonNullable<PostDetails['media']> | null;
   readonly topics: readonly string[] | null;
   readonly listedMentions: readonly string[] | null;
+  readonly resolvedNames: readonly ResolvedName[] | null;
   /** The external ids of the mentioned users, with null for one who has none or was deleted. */
   readonly mentionedIds: readonly (string | null)[];
   /** False if the product wrote it with `createPost`. */
@@ -82,7 +85,7 @@ export interface KnownRecord {
 export function findKnownUsers(db: Queryable, externalIds: readonly string[]): Promise<Map<string, KnownUser>> {
   return findByExternalId(
     db,
-    `select users.id as "userId", handle, name, bio, bot, user_data as data, users.created_at::float8 as "createdAt",
+    `select users.id as "userId", user_key as key, handle, name, bio, bot, user_data as data, users.created_at::float8 as "createdAt",
         exists (select from ${live}.locks where locks.user_id = users.id and ended is null) as locked, ${deletedAsOf('users.id')} as "deletedAsOf"
       from ${live}.external_users link join ${live}.users on users.id = link.user_id where link.external_id = wanted.id order by link.place limit 1`,
     externalIds,
@@ -114,6 +117,7 @@ function selectFirstPost(columns: (prefix: TablePrefix) => string): string {
 function knownPostColumns(prefix: TablePrefix): string {
   return `id as "postId", place, author_id as "authorId", text, in_reply_to as "parentId", content_warning as "contentWarning", data, language,
       sensitive, media::json, string_to_array(topics, ' ') as topics, listed_mentions::json as "listedMentions",
+      resolved_names::json as "resolvedNames",
       channel_id as "channelId", in_open_channel as "isInOpenChannel", closed as "isRestricted", migrated_id is not null as "isMigrated",
       edited_at is not null and exists (select from ${live}.post_edits where post_id = posts.id and not is_correction offset 0) as "isEdited",
       edited_at::float8 as "editedAt", coalesce(edit_count, 0) as "editCount",
@@ -168,6 +172,16 @@ export async function findKnownRecords(
     values: [JSON.stringify(wanted)],
   });
   return rows.map(({ record }) => record ?? undefined);
+}
+
+/** Returns those of the names, given by `nameIdOf`, that an account has or had. */
+export async function findUsedNames(db: Queryable, nameIds: readonly UserId[]): Promise<Set<UserId>> {
+  if (nameIds.length === 0) return new Set();
+  const rows = await db.query<{ id: UserId }>({
+    text: `select id from ${live}.users where id = any($1::uuid[]) union select name_id from ${live}.handles where name_id = any($1::uuid[])`,
+    values: [plainArray(nameIds)],
+  });
+  return new Set(rows.map(({ id }) => id));
 }
 
 async function findByExternalId<Row>(db: Queryable, select: string, externalIds: readonly string[]): Promise<Map<string, Row>> {

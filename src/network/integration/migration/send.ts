@@ -5,7 +5,7 @@ import type { CommandResult } from '../../../gateway/context.ts';
 import { toCommandResult } from '../../../gateway/send-command.ts';
 import type { MigrationServices } from './batch.ts';
 import { newMigrationCommandId } from './command-ids.ts';
-import type { Refusal } from './outcome.ts';
+import { suspended, type Refusal } from './outcome.ts';
 import { findCompetingActors, toWaves, type Write } from './waves.ts';
 
 /** `ignored`: the actor recorded nothing. `skipped`: the write that it comes `after` was not recorded. */
@@ -54,6 +54,10 @@ export async function sendCommands(
   return replies.map((reply, index) => toCommandResult(reply, requests[index]!.commandId));
 }
 
+export function claimerOf(services: MigrationServices) {
+  return { services, send: async (userId: UserId, command: Command) => (await sendCommands(services, userId, [command]))[0]! };
+}
+
 /** Starts the work in order. After a failure it starts nothing more, so that a retry does not compete with the rest of this attempt. */
 export async function forEachAtOnce<Item>(items: readonly Item[], work: (item: Item) => Promise<unknown>): Promise<void> {
   const errors: unknown[] = [];
@@ -68,8 +72,7 @@ export async function forEachAtOnce<Item>(items: readonly Item[], work: (item: I
 function toWriteResult(result: CommandResult, { actor }: Write): WriteResult {
   if (result.accepted) return result.repeated ? 'ignored' : 'recorded';
   const { rejection: code } = result;
-  if (code === 'account-suspended' || code === 'channel-suspended')
-    return { code, message: `The ${actor} is suspended. Send this row again after the suspension has ended.` };
+  if (code === 'account-suspended' || code === 'channel-suspended') return suspended(code, actor);
   if (code === 'user-not-found' || code === 'account-deleted') return { code: 'account-deleted', message: `The ${actor} was deleted.` };
   if (code === 'channel-not-found') return { code, message: `The ${actor} was deleted, and a migration does not bring it back.` };
   if (code === 'too-many-channel-managers')

@@ -38,3 +38,12 @@ export async function recordUsers(services: LedgerServices, users: ReadonlyMap<s
     values: [[...users.keys()].map((id) => keyOf(services, 'user', id)), [...users.values()]],
   });
 }
+
+/** Whether the row is older than an account that replaces a deleted one. */
+export function isOfFormerAccount(
+  row: { readonly updatedAt?: number | undefined },
+  user: { readonly createdAt: number },
+  entry: UserEntry | undefined,
+): boolean {
+  return entry?.wasDeleted === true && (row.updatedAt ?? 0) < user.createdAt;
+}

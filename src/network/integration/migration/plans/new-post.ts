@@ -12,6 +12,8 @@ import { targetOf, targetsAbove, type PostLookup, type Target } from './post-loo
 import { checkAuthorsRow, checkReaders, type Readers } from './readers.ts';
 import type { Command } from '../../../../actors/decider.ts';
 import type { CreatePost } from '../../../content/posts/commands.ts';
+import type { AccountKey, Handle } from '../../../../platform/handle.ts';
+import { resolveImportedNames } from '../../import/resolved-names.ts';
 
 /** The author of every placeholder. No account has this id. */
 const nobody = '00000000-0000-5000-8000-000000000000' as UserId;
@@ -55,6 +57,7 @@ export function planNewPost(batch: Batch, row: PostRow, posts: PostLookup, reade
     details: {
       ...row.details,
       ...mentionsOf(batch, row),
+      ...resolveImportedNames(row.text, findMentionedKey(batch, row)),
       ...(row.replyRule && row.replyRule !== 'everybody' && { answers: row.replyRule }),
       migratedId: row.id,
     },
@@ -81,9 +84,14 @@ function toCommand({ asHistory }: Batch, row: PostRow, post: Omit<CreatePost, 't
 
 export function mentionsOf({ users }: Batch, { text, mentions: ids }: PostRow): Pick<PostDetails, 'mentions'> {
   // A mentioned user may have been deleted, which must not keep the post out.
-  const mentions = ids.flatMap((user) => users.get(user)?.handle ?? []);
+  const mentions = ids.flatMap((user) => users.get(user)?.key ?? []);
   // A name in the text is one of the product's. The user who has it as a handle here must not gain access to the post.
   return mentions.length > 0 || extractEntities(text).handles.length > 0 ? { mentions } : {};
+}
+
+/** A name in the text stands for the listed user who has it as their handle. */
+export function findMentionedKey({ users }: Batch, { mentions }: PostRow): (name: Handle) => AccountKey | undefined {
+  return (name) => mentions.map((id) => users.get(id)).find((user) => user?.handle === name)?.key;
 }
 
 function checkAncestors({ inReplyTo }: PostRow, above: readonly Target[]): Refusal | undefined {

@@ -3,9 +3,12 @@ import { userStreamOf, type UserId } from '../../../../events/ids.ts';
 import { isRedacted } from '../../../../events/redaction.ts';
 import { externalIdOf } from '../../../content/posts/details.ts';
 import type { MigrationServices } from '../batch.ts';
-import { isWrittenByRow } from '../command-ids.ts';
+import { isMigrated, isWrittenByRow } from '../command-ids.ts';
 import { profileEvents } from '../commands/state.ts';
 import type { Refusal } from '../outcome.ts';
+import type { RecordedCommit } from '../../../../events/event-log.ts';
+import { generatedHandlePattern } from '../../../../platform/handle.ts';
+import { serverKeyModerator } from '../../../model/values/server-key-moderator.ts';
 
 /** What has been done to a user or a channel in Starling, rather than by a migration. */
 export interface OwnChanges {
@@ -28,7 +31,7 @@ export async function readOwnChanges({ evidenceLog }: MigrationServices, userId:
   for await (const commits of evidenceLog.read(userStreamOf(userId))) {
     for (const commit of commits) {
       const { events } = commit;
-      const isOwn = !isWrittenByRow(commit) && !events.some(({ type }) => type === 'ExternalIdLinked');
+      const isOwn = !isWrittenByRow(commit) && !isRenamedByRow(commit) && !events.some(({ type }) => type === 'ExternalIdLinked');
       for (const event of events) {
         if (profileEvents.some((type) => type === event.type)) changes.version += 1;
         changes.hasWritten ||= event.type === 'MessageSent' || (event.type === 'PostCreated' && !externalIdOf(event.details));
@@ -46,7 +49,17 @@ export async function readOwnChanges({ evidenceLog }: MigrationServices, userId:
   return changes;
 }
 
+/** Also true for an account that has lost its handle to another, which nobody chose for it. An erasure removes the command id. */
+function isRenamedByRow(commit: RecordedCommit): boolean {
+  const [event] = commit.events;
+  if (event.type !== 'HandleChanged') return false;
+  return generatedHandle.test(event.handle) || (event.by === serverKeyModerator && (isMigrated(commit) || isRedacted(commit)));
+}
+
+const generatedHandle = new RegExp(`^${generatedHandlePattern}$`);
+
 function valuesOf(event: DomainEvent): Readonly<Record<string, unknown>> {
+  if (event.type === 'HandleChanged') return { handle: event.handle };
   if (event.type === 'UserRegistered') return { name: event.name };
   if (event.type === 'ProfileChanged') return { name: event.name, bio: event.bio, bot: event.bot, data: event.data };
   if (event.type === 'ChannelCreated' || event.type === 'ChannelRulesChanged') return { access: event.access, posting: event.posting };

@@ -5,10 +5,11 @@ import type { Batch } from '../batch.ts';
 import { changedInStarling, type Refusal } from '../outcome.ts';
 import type { KnownPost } from '../queries.ts';
 import type { PostRow } from '../rows/types.ts';
-import { mentionsOf } from './new-post.ts';
+import { findMentionedKey, mentionsOf } from './new-post.ts';
 import { isSameData, namesOf, type Difference } from './plan.ts';
 import { targetOf, targetsAbove, type PostLookup } from './post-lookup.ts';
 import { checkAuthorsRow, checkReaders, type Readers } from './readers.ts';
+import { keepingNames, resolveImportedNames } from '../../import/resolved-names.ts';
 
 export function planFixedFields(batch: Batch, row: PostRow, post: KnownPost, posts: PostLookup, readers: Readers): Difference | undefined {
   const fields = compareFixedFields(batch, row, post, posts, readers);
@@ -34,13 +35,16 @@ export function planContent(
   if (refusal) return { fields, refusal };
 
   const channel = post.channelId === null ? undefined : readers.channels.get(post.channelId)!;
-  const formerHandles = post.listedMentions ?? mentionedKeys(post);
+  const formerHandles =
+    post.listedMentions ?? mentionedKeys({ text: post.text, ...(post.resolvedNames && { resolvedNames: post.resolvedNames }) });
+  const names = resolveImportedNames(row.text, findCorrectedKey(batch, row, post));
   const { visibility: _visibility, ...given } = row.details;
   const details = {
     ...given,
+    ...names,
     ...(statesMentions(row, post)
       ? mentionsOf(batch, row)
-      : { mentions: post.listedMentions ?? mentionedKeys({ text: row.text }).filter((handle) => formerHandles.includes(handle)) }),
+      : { mentions: post.listedMentions ?? mentionedKeys({ text: row.text, ...names }).filter((key) => formerHandles.includes(key)) }),
     ...(row.sensitive === undefined && post.sensitive && post.contentWarning === null && { sensitive: true as const }),
     ...(post.media && { media: post.media }),
     ...(channel ? inChannel(channel.reference) : parsePostOptions({ visibility: post.visibility })),
@@ -48,6 +52,17 @@ export function planContent(
   const command = { type: 'CorrectPost', postId: post.postId, number: post.editCount + 1, text: row.text, details, formerHandles } as const;
   const editedAt = row.editedAt ?? post.editedAt;
   return { fields, command: { ...command, ...(editedAt !== null && { editedAt }), ...(post.removal && { restores: true }) } };
+}
+
+/** A name keeps its person, unless the row no longer lists them. */
+function findCorrectedKey(batch: Batch, row: PostRow, post: KnownPost): ReturnType<typeof keepingNames> {
+  const findListed = findMentionedKey(batch, row);
+  const findKept = keepingNames(post, findListed);
+  const listed = mentionsOf(batch, row).mentions ?? [];
+  return (name) => {
+    const kept = findKept(name);
+    return listed.includes(kept ?? name) ? kept : (findListed(name) ?? kept);
+  };
 }
 
 function compareFixedFields(batch: Batch, row: PostRow, post: KnownPost, posts: PostLookup, readers: Readers): string[] {

@@ -1,21 +1,22 @@
-import { userIdOf } from '../../../../events/ids.ts';
+import { nameIdOf } from '../../../../events/ids.ts';
 import { toGeneratedHandle, type Handle } from '../../../../platform/handle.ts';
-import { isDeleted } from '../../../identity/external-users/queries.ts';
-import { assign, type Assigner } from '../../../identity/external-users/service/assign.ts';
-import { isHandleReserved } from '../../../identity/handles/reserved.ts';
+import { assign } from '../../../identity/external-users/service/assign.ts';
+import { readName } from '../../../identity/handles/queries.ts';
+import { isHandleReserved, isSiteStaff } from '../../../identity/handles/reserved.ts';
 import type { MigrationServices, Pass } from '../batch.ts';
-import { findUserEntries, recordUsers, type UserEntry } from '../ledger/users.ts';
-import { named, type Outcome, type Refusal } from '../outcome.ts';
-import { findKnownUsers, type KnownUser } from '../queries.ts';
+import { findUserEntries, isOfFormerAccount, recordUsers, type UserEntry } from '../ledger/users.ts';
+import { handleTaken, named, type Outcome, type Refusal } from '../outcome.ts';
+import { findKnownUsers, findUsedNames, type KnownUser } from '../queries.ts';
 import type { UserRow } from '../rows/types.ts';
-import { sendCommands } from '../send.ts';
+import type { Renames } from '../renames.ts';
+import { claimerOf } from '../send.ts';
 import { keptFields, readOwnChanges } from './own-changes.ts';
 import { differing, isSameData, missing, namesOf, remaining, type Change, type Plan, type Planner } from './plan.ts';
 import { findDeletionTimes, planAccountRestoration } from '../deletions/plans.ts';
 import { findPublicPosts } from '../narrowing/stored-posts.ts';
 import { restrictThreads } from '../narrowing/write.ts';
 
-export function planUsers(pass: Pass): Planner<UserRow> {
+export function planUsers(pass: Pass, renames: Renames): Planner<UserRow> {
   const { services } = pass;
   return async (rows) => {
     const ids = rows.map(({ id }) => id);
@@ -24,15 +25,25 @@ export function planUsers(pass: Pass): Planner<UserRow> {
       findUserEntries(services, ids),
       findDeletionTimes(pass, rows),
     ]);
+    const absent = rows.filter(({ id, deleted }) => !deleted && !users.has(id));
+    const handles = new Map(absent.map((row) => [row, row.handle ?? generateHandle(services, row.id)]));
+    const nameIds = new Map([...handles].map(([row, handle]) => [row, nameIdOf(handle, services.namespace)]));
+    const used = await findUsedNames(services.database, [...nameIds.values()]);
     const plans = new Map<UserRow, Plan>();
     for (const row of rows) {
       const [user, wasDeleted] = [users.get(row.id), accounts.get(row.id)?.wasDeleted === true];
-      const isOfFormerAccount = wasDeleted && (row.updatedAt ?? 0) < (user?.createdAt ?? 0);
-      if (user === undefined) plans.set(row, planAbsent(services, row, accounts.get(row.id)));
-      else if (row.deleted) plans.set(row, isOfFormerAccount ? 'unchanged' : await planDeletion(pass, row, user, times.get(row)!));
+      const isOld = user !== undefined && isOfFormerAccount(row, user, accounts.get(row.id));
+      if (user === undefined)
+        plans.set(
+          row,
+          row.deleted
+            ? 'unchanged'
+            : planAbsent(services, { ...row, handle: handles.get(row)! }, accounts.get(row.id), used.has(nameIds.get(row)!)),
+        );
+      else if (row.deleted) plans.set(row, isOld ? 'unchanged' : await planDeletion(pass, row, user, times.get(row)!));
       else {
         // The date of a second account tells its rows from those of the first, so it stays.
-        const update = await planProfile(pass, wasDeleted ? { ...row, createdAt: undefined } : row, user, isOfFormerAccount);
+        const update = await planProfile(pass, wasDeleted ? { ...row, createdAt: undefined } : row, user, isOld, renames.get(row));
         const { userId, deletedAsOf } = user;
         plans.set(
           row,
@@ -44,13 +55,14 @@ export function planUsers(pass: Pass): Planner<UserRow> {
   };
 }
 
-function planAbsent(services: MigrationServices, row: UserRow, entry: UserEntry | undefined): Plan {
-  if (row.deleted) return 'unchanged';
+type NewUserRow = UserRow & { readonly handle: Handle };
+
+function planAbsent(services: MigrationServices, row: NewUserRow, entry: UserEntry | undefined, isHandleUsed: boolean): Plan {
   if (entry?.wasDeleted)
     return { code: 'account-deleted', message: `The ${named('user', row.id)} was deleted, and a migration does not bring them back.` };
   // An earlier row, such as a deleted one, may have said that the account is private.
   const locked = row.locked ?? entry?.isPrivate === true;
-  return missing(named('user', row.id), { run: () => createUser(services, { ...row, locked }) });
+  return missing(named('user', row.id), { run: () => createUser(services, { ...row, locked }, isHandleUsed) });
 }
 
 async function planDeletion(
@@ -74,7 +86,8 @@ async function planProfile(
   { services, mode }: Pass,
   row: UserRow,
   user: KnownUser,
-  isOfFormerAccount: boolean,
+  isOld: boolean,
+  rename: 'renamed' | Refusal | undefined,
 ): Promise<'unchanged' | Change> {
   const fields = findDifferences(row, user, mode !== 'create');
   if (fields.length === 0) return 'unchanged';
@@ -82,7 +95,7 @@ async function planProfile(
   const own = await readOwnChanges(services, user.userId);
   // Even without `update`, an account that `ensureUser` created must not publish the private posts that follow.
   const isWanted = (name: string) =>
-    (name === 'locked' && row.locked === true) || (mode !== 'create' && !isOfFormerAccount && name !== 'handle');
+    (name === 'locked' && row.locked === true) || (mode !== 'create' && !isOld && (name !== 'handle' || mode === 'compare'));
   const applied = new Set(fields.filter((name) => isWanted(name) && !own.fields.has(name)));
   const left = fields.filter((name) => !applied.has(name));
   const command = {
@@ -98,10 +111,12 @@ async function planProfile(
     ...(applied.has('createdAt') && { joinedAt: row.createdAt! }),
   } as const;
   const writes = applied.size > 0 ? [{ userId: user.userId, actor, command }] : [];
+  // `renameUsers` has made every rename that is possible.
+  const lacksHandle = mode === 'update' && !isOld && left.includes('handle') && !own.fields.has('handle');
   const reasons = [
+    lacksHandle && (typeof rename === 'object' ? rename : handleTaken(row.handle!)),
     keptFields(left.filter((name) => own.fields.has(name))),
-    left.includes('handle') && conflict('A handle cannot change. Omit it from the row.'),
-    left.length > 0 && isOfFormerAccount && conflict('The row is older than the account, which replaces a deleted one.'),
+    left.length > 0 && isOld && conflict('The row is older than the account, which replaces a deleted one.'),
     left.length > 0 && mode === 'create' && conflict('Starling keeps what it has, unless you ask for an update.'),
   ].filter((reason) => typeof reason === 'object');
   const refusal = reasons[0] && {
@@ -131,11 +146,12 @@ function findDifferences({ handle, name, bio, locked, bot, data, createdAt }: Us
 const conflict = (message: string): Refusal => ({ code: 'conflict', message });
 
 /** Returns undefined if another request was faster. */
-async function createUser(services: MigrationServices, row: UserRow): Promise<Outcome | undefined> {
-  const { id, name, bio, data, locked, bot, createdAt, handle = generateHandle(services, id) } = row;
-  if (await isDeleted(services.database, userIdOf(handle, services.namespace)))
+async function createUser(services: MigrationServices, row: NewUserRow, isHandleUsed: boolean): Promise<Outcome | undefined> {
+  const { id, name, bio, data, locked, bot, createdAt, handle } = row;
+  const owner = isHandleUsed ? (await readName(services, handle)).owner : null;
+  if (owner?.isDeleted)
     return { code: 'account-deleted', message: `The account "${handle}" was deleted, and a migration does not bring it back.` };
-  const taken = { code: 'handle-taken', message: `The handle "${handle}" is taken. Choose another, or omit it.` } as const;
+  const taken = handleTaken(handle);
   if (await isHandleReserved(services, handle)) return taken;
   const profile = {
     ...(bio && { bio }),
@@ -144,8 +160,8 @@ async function createUser(services: MigrationServices, row: UserRow): Promise<Ou
     ...(bot && { bot }),
     ...(createdAt !== undefined && { joinedAt: createdAt }),
   };
-  const assigner: Assigner = { services, send: async (userId, command) => (await sendCommands(services, userId, [command]))[0]! };
-  const result = await assign(assigner, id, { handle, action: 'create' }, { name, profile });
+  const takesFormer = owner !== null && !(await isSiteStaff(services, owner.id));
+  const result = await assign(claimerOf(services), id, { handle, action: 'create' }, { name, profile, takesFormer });
   if (result.ok) return result.created ? 'created' : undefined;
   return result.error.code === 'account-suspended' ? undefined : taken;
 }

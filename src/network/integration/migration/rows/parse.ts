@@ -127,7 +127,9 @@ function parseUser(fields: Fields, common: Common): UserRow {
   const [wanted, name, bio] = [readText(fields, 'handle'), readText(fields, 'name'), readText(fields, 'bio')];
   const handle = wanted === undefined ? undefined : parseHandleInput(wanted);
   if (wanted !== undefined && handle === undefined)
-    throw badUserInput(`"handle" must have 1 to ${limits.handleLengthMax} characters from a-z, 0-9 and _. Omit it to get a generated one.`);
+    throw badUserInput(
+      `"handle" must have 1 to ${limits.handleLengthMax} characters from a-z, 0-9 and _, with single dots inside. Omit it to get a generated one.`,
+    );
   const { data } = fields;
   return {
     type: 'user',
