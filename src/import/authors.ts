@@ -11,6 +11,8 @@ import { type FileUser, handleOf } from './users.ts';
 
 export interface AuthoredPost extends Omit<Post, 'key'> {
   readonly author: FileUser;
+  /** See `Names.keyOf`. */
+  readonly authorKey: string;
   readonly fingerprint: Buffer;
 }
 
@@ -19,6 +21,7 @@ export async function* withAuthors(
   batches: AsyncIterable<readonly Post[]>,
   { users, followers }: Pick<UserIndex, 'users' | 'followers'>,
   seed: number,
+  keyOf: (user: FileUser) => string = handleOf,
 ): AsyncGenerator<readonly AuthoredPost[]> {
   const fingerprintOf = createFingerprinter();
   const pickAuthor = createAuthorPicker(followers, seed);
@@ -26,9 +29,11 @@ export async function* withAuthors(
     yield posts.map(({ author, key, ...post }) => {
       const content = key ?? post.text;
       // Include the author, so that the order of identical posts by different authors does not matter.
-      if (author !== undefined) return { ...post, author, fingerprint: fingerprintOf(`${handleOf(author)}\n${content}`) };
+      if (author !== undefined)
+        return { ...post, author, authorKey: keyOf(author), fingerprint: fingerprintOf(`${keyOf(author)}\n${content}`) };
       const fingerprint = fingerprintOf(content);
-      return { ...post, author: users[pickAuthor(fingerprint)]!, fingerprint };
+      const drawn = users[pickAuthor(fingerprint)]!;
+      return { ...post, author: drawn, authorKey: keyOf(drawn), fingerprint };
     });
   }
 }

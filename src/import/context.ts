@@ -7,6 +7,8 @@ import type { Progress } from './progress.ts';
 import type { Skipped } from './skipped.ts';
 import type { ImageUploader } from './images/intake.ts';
 import type { Sender } from './sending/send-commands.ts';
+import type { Claimer } from '../network/identity/handles/claims.ts';
+import type { AccountKey, Handle } from '../platform/handle.ts';
 
 export interface ImportContext extends Sender {
   readonly namespace: string;
@@ -20,7 +22,11 @@ export interface ImportContext extends Sender {
   /** Waits until the read models have caught up with all sent commands. Undefined on a node without a database. */
   readonly readModels?: (() => Promise<Queryable>) | undefined;
   /** A member's import has none. It acts only as that member, and its follows of private accounts remain requests. */
-  readonly log?: Pick<EventLog, 'read'>;
+  readonly log?: Pick<EventLog, 'read' | 'head' | 'namespace'>;
+  /** The member who imports. Their handle leads to them even if it changes meanwhile. */
+  readonly member?: { readonly id: UserId; readonly key: AccountKey; readonly handle: Handle };
+  /** Claims the handles that cannot be keys. A member's import and a node without a database have none. */
+  readonly claimer?: Claimer | undefined;
   /** Every post that a user has had here, with its time. */
   readonly readPostTimes?: (user: UserId) => Promise<readonly (readonly [PostId, number])[]>;
   /** Called if posts or messages have images. */

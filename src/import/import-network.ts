@@ -22,14 +22,16 @@ import { type Reaction, readReactions } from './reactions-file.ts';
 import { type InactiveUser, createInactiveUsers } from './sending/inactive-users.ts';
 import { type Phase, type PhaseResult, runPhase } from './sending/run-phase.ts';
 import { commandRequest } from './sending/send-commands.ts';
-import { createUserIds, handleOf } from './users.ts';
+import { handleOf } from './users.ts';
 import type { Ignored } from './columns/ignored.ts';
 import { ImportFailed } from './import-failed.ts';
 import { createAccounts } from './people/accounts.ts';
 import { digestOfTables } from './people/file-origins.ts';
-import { withoutNamesakes } from './people/mentions.ts';
+import { withMentions } from './people/mentions.ts';
+import { Names, type NamedContext } from './people/names.ts';
+import { planGeneratedKeys, unavailable } from './people/new-accounts.ts';
 import { planUsers, type UsersPlan } from './people/plan-users.ts';
-import { recordOrigins, registration } from './people/register.ts';
+import { prepareRegistrations, recordOrigins } from './people/register.ts';
 import { narrowEarlierPosts, narrowPost } from './narrow-posts.ts';
 import { withRedatedIds } from './redated-posts.ts';
 import type { CheckContext } from './user-index.ts';
@@ -116,17 +118,23 @@ export async function importNetwork(request: ImportRequest, context: ImportConte
 export async function importCheckedFiles(
   files: CheckedFiles,
   request: ImportRequest,
-  context: ImportContext,
+  given: ImportContext,
 ): Promise<Omit<ImportSummary, 'elapsedMs'>> {
-  const { namespace } = context;
+  const names = new Names(given);
+  const context = { ...given, names };
+  const { idOf, keyOf } = names;
   const { follows, userIndex, postCount, reactions, reactionCount, leftOut } = files;
   const localAccounts = createAccounts(context, request, digestOfTables(files));
   const plan = await planUsers(files, localAccounts);
   const { users, existing } = plan;
+  const newAccounts = await planGeneratedKeys(
+    users.filter((user) => !existing.has(user)),
+    context,
+  );
   const hasDates = files.posts?.format === 'table' && (files.posts.date ?? files.posts.unusedDateAt) !== undefined;
   const earlierTables = hasDates && existing.size > 0 ? await context.readModels?.() : undefined;
   function readLinked(file: PostsFile, ids: ImportedPosts) {
-    const authored = withAuthors(withoutNamesakes(readPosts(file), plan.mentionedNamesakes), plan.authors, request.seed);
+    const authored = withAuthors(withMentions(readPosts(file), names, plan.mentionedNamesakes), plan.authors, request.seed, keyOf);
     return withLinks(earlierTables ? withRedatedIds(authored, earlierTables) : authored, ids);
   }
   const earlier = files.posts?.format === 'archive' ? await findEarlierImports(files.posts, context) : undefined;
@@ -143,8 +151,7 @@ export async function importCheckedFiles(
   if (images) posts = await images.check(readLinked(posts!, new Map()));
   if (posts?.format === 'archive') posts = repairThreads(posts);
 
-  const idOf = createUserIds(namespace);
-  const commandIdOf = createCommandIds(namespace);
+  const commandIdOf = createCommandIds(context.namespace);
   const inactiveUsers = createInactiveUsers();
   const send = <T>(phase: Phase<T>) => runPhase(phase, { ...context, idOf, inactiveUsers, inFlightMax: request.inFlight });
 
@@ -153,12 +160,16 @@ export async function importCheckedFiles(
     total: users.length,
     items: inBatches(users),
     userOf: (user) => user,
-    toCommand: (user) => registration(user, plan, localAccounts, request.passwordHash),
+    toCommand: await prepareRegistrations(newAccounts, plan, localAccounts, request.passwordHash, context),
     // This no-op command is rejected if the user has since been suspended or deleted.
-    statusProbe: (user) => commandRequest(commandIdOf('ask', handleOf(user)), { type: 'UpdateProfile' }),
+    statusProbe: (user) => commandRequest(commandIdOf('ask', keyOf(user)), { type: 'UpdateProfile' }),
   });
   // Somebody may have signed up with one of the names in the meantime.
-  if (registered.repeated > users.filter((user) => existing.has(user)).length) await planUsers(files, localAccounts);
+  if (registered.repeated > users.filter((user) => existing.has(user)).length) {
+    const now = await planUsers(files, localAccounts);
+    const lost = context.log && users.find((user) => !now.existing.has(user));
+    if (lost !== undefined) throw unavailable(handleOf(lost), 'has just been taken');
+  }
   await recordOrigins(plan, localAccounts, context);
   const inactiveCount = inactiveUsers.list().length;
   let followed = emptyResult;
@@ -170,7 +181,7 @@ export async function importCheckedFiles(
       userOf: ({ follower }) => follower,
       otherUserOf: ({ followee }) => followee,
       toCommand: ({ follower, followee }) =>
-        commandRequest(commandIdOf('follow', handleOf(follower), handleOf(followee)), { type: 'FollowUser', followeeId: idOf(followee) }),
+        commandRequest(commandIdOf('follow', keyOf(follower), keyOf(followee)), { type: 'FollowUser', followeeId: idOf(followee) }),
     });
   const importer = new ItemImporter(context);
   const accounts = earlier?.archive.accounts.filter(({ owner }) => !inactiveUsers.has(owner)) ?? [];
@@ -188,7 +199,7 @@ export async function importCheckedFiles(
       items: inBatches([...privateAuthors.keys()]),
       userOf: (user) => user,
       toCommand: (user) =>
-        commandRequest(commandIdOf('lock', handleOf(user), privateAuthors.get(user)!), { type: 'ChangeLock', locked: true }),
+        commandRequest(commandIdOf('lock', keyOf(user), privateAuthors.get(user)!), { type: 'ChangeLock', locked: true }),
     });
   for (const { author, postId, closed } of nowPrivate) if (!closed) await narrowPost(idOf(author), postId, 'followers', importer);
   const imported: ImportedPosts = new Map();
@@ -257,10 +268,10 @@ export async function importCheckedFiles(
 /** The table does not say who could read them, and the author's followers may be too many. */
 const nowPrivateWarning = 'posts of an earlier import that are now followers-only, because their rows are private';
 
-async function findNowPrivate({ posts }: CheckedFiles, { authors }: UsersPlan, seed: number, context: ImportContext) {
+async function findNowPrivate({ posts }: CheckedFiles, { authors }: UsersPlan, seed: number, context: NamedContext) {
   if (posts?.format !== 'table' || (!hasAuthors(posts) && authors.users.length === 0)) return [];
   const database = await context.readModels?.();
-  const assignAuthors = (batches: AsyncIterable<readonly Post[]>) => withAuthors(batches, authors, seed);
+  const assignAuthors = (batches: AsyncIterable<readonly Post[]>) => withAuthors(batches, authors, seed, context.names.keyOf);
   return database ? findNowPrivatePosts(posts, assignAuthors, database, context.signal) : [];
 }
 

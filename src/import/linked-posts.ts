@@ -2,7 +2,7 @@ import type { PostDetails } from '../network/content/posts/details.ts';
 import type { PostId } from '../network/model/values/post-id.ts';
 import { type AuthoredPost, importedPostId } from './authors.ts';
 import type { ImageReference } from './images/files.ts';
-import { type FileUser, handleOf } from './users.ts';
+import type { FileUser } from './users.ts';
 
 export interface ImportedPost {
   readonly postId: PostId;
@@ -35,8 +35,8 @@ export async function* withLinks(
 ): AsyncGenerator<readonly LinkedPost[]> {
   for await (const batch of batches) {
     yield batch.map((post) => {
-      const { id, replyTo, reposts, author, fingerprint, text, time, details, images, line, editedAt, existingId } = post;
-      const postId = existingId ?? importedPostId(handleOf(author), fingerprint, time);
+      const { id, replyTo, reposts, author, authorKey, fingerprint, text, time, details, images, line, editedAt, existingId } = post;
+      const postId = existingId ?? importedPostId(authorKey, fingerprint, time);
       const [parent, reposted, quoted] = [replyTo, reposts, post.quotes].map((other) =>
         other === undefined ? undefined : imported.get(other),
       );

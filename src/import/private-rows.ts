@@ -3,7 +3,7 @@ import type { PostId } from '../network/model/values/post-id.ts';
 import { plainArray, type Queryable } from '../projections/postgres/database.ts';
 import { type AuthoredPost, importedPostId } from './authors.ts';
 import { type Post, type PostsTable, readWithPrivateRows } from './posts-file.ts';
-import { type FileUser, handleOf } from './users.ts';
+import type { FileUser } from './users.ts';
 
 /** A post that an earlier import created from a row that the table now marks as private. */
 export interface NowPrivatePost {
@@ -51,5 +51,5 @@ export async function findNowPrivatePosts(
 }
 
 /** The earlier import may or may not have kept the dates. */
-const possibleIds = ({ author, fingerprint, time, unusedTime }: AuthoredPost): PostId[] =>
-  [time, unusedTime].map((each) => importedPostId(handleOf(author), fingerprint, each));
+const possibleIds = ({ authorKey, fingerprint, time, unusedTime }: AuthoredPost): PostId[] =>
+  [time, unusedTime].map((each) => importedPostId(authorKey, fingerprint, each));

@@ -1,5 +1,5 @@
 import type { Handle } from '../platform/handle.ts';
-import { parseAccountKey, userIdOf, type UserId } from '../events/ids.ts';
+import { parseAccountKey, nameIdOf, type UserId } from '../events/ids.ts';
 import { parseHandleInput } from '../network/model/lookups.ts';
 import { isMissing } from '../text/cells.ts';
 
@@ -65,7 +65,7 @@ export function invalidUserMessage(cell: string | undefined, naming: Naming): st
     const advice = naming === 'handles' && parseAccountKey(name) !== undefined ? `, or write "@${name}" if it is a handle` : '';
     return `${quoted} is a placeholder for a missing value: remove the rows that have no user${advice}`;
   }
-  if (naming === 'handles') return `${quoted} is not a valid handle: use 1 to 30 characters from a-z, 0-9 and _`;
+  if (naming === 'handles') return `${quoted} is not a valid handle: use 1 to 30 characters from a-z, 0-9 and _, with single dots inside`;
   if (parseAccountKey(name) === undefined || detectNaming(name) === 'numbers')
     return `expected a whole number without leading zeros, but found ${quoted}`;
   return `this file identifies users by number, but ${quoted} is not a number. If the numbers are handles, write "@" before the first one`;
@@ -79,12 +79,12 @@ function numberToHandle(number: number | string): Handle {
   return `u${number}` as Handle;
 }
 
-/** Memoizes user ids, because each one requires a hash. */
+/** Memoizes `nameIdOf`, because each id requires a hash. */
 export function createUserIds(namespace: string): (user: FileUser) => UserId {
   const ids = new Map<FileUser, UserId>();
   return (user) => {
     let id = ids.get(user);
-    if (id === undefined) ids.set(user, (id = userIdOf(handleOf(user), namespace)));
+    if (id === undefined) ids.set(user, (id = nameIdOf(handleOf(user), namespace)));
     return id;
   };
 }

@@ -48,6 +48,7 @@ export async function importUpload(
     clock: systemClock,
     signal,
     namespace: input.namespace,
+    member: input,
     shouldSkip: () => true,
     readModels: () => gateway.waitForReadModels().then(() => database),
     readPostTimes: () => gateway.readPostTimes(),

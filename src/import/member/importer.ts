@@ -24,6 +24,7 @@ import { normalizeAddress } from '../../text/addresses.ts';
 import { importAccountList } from '../../network/federation/activities/list-import/service.ts';
 import { isClosedSite } from '../../network/instance/members-only/setting.ts';
 import { isSiteFederating } from '../../network/instance/members-only/federating.ts';
+import { keyOf } from '../../network/model/rows/user-row.ts';
 
 type Ports = Parameters<typeof watchThrottle>[0] & Parameters<typeof openUploader>[0] & { readonly log: EventLog };
 
@@ -39,7 +40,7 @@ export async function importAsMember(
   const { context, path, followersOnly, wasPublic, server, listsFollows, report } = task;
   const user = await loadOrWait(context, context.loaders.users, viewerOf(context));
   if (user === null) throw new ImportStopped('account-inactive');
-  const member = { handle: user.handle, joinedAt: user.createdAt };
+  const member = { id: user.id, key: keyOf(user), handle: user.handle, joinedAt: user.createdAt };
   const site = {
     host: new URL(context.clientInfo.publicUrl).host,
     namespace: ports.log.namespace,

@@ -3,7 +3,8 @@ import type { MediaErrorCode } from '../../media/image.ts';
 import type { Caption, Image, Purpose } from '../../network/model/values/image.ts';
 import type { FailureCode } from '../../network/integration/import/failures.ts';
 import type { ImportOptions, ImportReport } from '../../network/integration/import/importer.ts';
-import type { Handle } from '../../platform/handle.ts';
+import type { UserId } from '../../events/ids.ts';
+import type { AccountKey, Handle } from '../../platform/handle.ts';
 import type { Queryable } from '../../projections/postgres/database.ts';
 import type { PostId } from '../../network/model/values/post-id.ts';
 import type { ImageUploader } from '../images/intake.ts';
@@ -13,6 +14,8 @@ import type { AccountListInput } from '../../network/federation/activities/list-
 
 export interface ReaderInput extends ImportOptions {
   readonly path: string;
+  readonly id: UserId;
+  readonly key: AccountKey;
   readonly handle: Handle;
   /** When the member signed up, in milliseconds since the epoch. */
   readonly joinedAt: number;

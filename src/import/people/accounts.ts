@@ -2,14 +2,15 @@ import { hash } from 'node:crypto';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { CommandRequest } from '../../actors/command-attempt.ts';
 import type { DomainEvent } from '../../events/event-types.ts';
-import { type CommandId, userIdOf, userStreamOf } from '../../events/ids.ts';
+import { type CommandId, userStreamOf } from '../../events/ids.ts';
 import type { Handle } from '../../platform/handle.ts';
 import { createCommandIds, isImportCommandId } from '../authors.ts';
 import type { ImportFiles } from '../check-files.ts';
-import type { ImportContext } from '../context.ts';
+import type { NamedContext } from './names.ts';
 import { commandRequest } from '../sending/send-commands.ts';
 import { type FileUser, handleOf } from '../users.ts';
 import { type PersonOrigin, tableOrigin } from './origin.ts';
+import { isClaimEvent } from '../../network/moderation/administration/logged-handles.ts';
 
 // The same username here and in a file does not make the same person. An existing account matches a person only if it has their origin, or if
 // the operator names it. An account from a table matches a table of other people too, but only until somebody uses it.
@@ -34,14 +35,14 @@ export interface Accounts {
 
 const concurrentReads = 64;
 
-export function createAccounts(context: ImportContext, { author, sameUsers = [] }: ImportFiles, tablesDigest: string): Accounts {
-  const { log, namespace, signal } = context;
+export function createAccounts(context: NamedContext, { author, sameUsers = [] }: ImportFiles, tablesDigest: string): Accounts {
+  const { log, namespace, signal, names } = context;
   const idOf = createCommandIds(namespace);
   const named = new Set([author ?? [], sameUsers === 'all' ? [] : sameUsers].flat().map(handleOf));
   // An address is personal data.
   const digestOf = (origin: PersonOrigin) => hash('sha256', `${namespace} ${origin}`, 'base64url');
   const isRecordOf = (event: DomainEvent, origin: PersonOrigin) => event.type === 'OriginRecorded' && event.digest === digestOf(origin);
-  const read = (handle: Handle) => log?.read(userStreamOf(userIdOf(handle, namespace))) ?? [];
+  const read = (handle: Handle) => log?.read(userStreamOf(names.idOf(handle))) ?? [];
   const commandIdOf: Accounts['commandIdOf'] = (handle, origin) =>
     idOf('register', handle, ...(origin === tableOrigin ? [tableOrigin, tablesDigest] : [digestOf(origin).slice(0, 22)]));
   // Earlier releases recorded no origin.
@@ -54,6 +55,7 @@ export function createAccounts(context: ImportContext, { author, sameUsers = [] 
     for await (const commits of read(handle)) {
       const ids = origins.map((origin) => commandIdOf(handle, origin));
       for (const { metadata, events } of commits) {
+        if (isClaimEvent(events[0].type)) continue;
         if (metadata && ids.includes(metadata.commandId)) return 'same';
         if (origins.some((origin) => isRecordOf(events[0], origin))) return 'same';
         if (events.some(({ type }) => type === 'AccountDeleted')) return 'deleted';
@@ -67,18 +69,20 @@ export function createAccounts(context: ImportContext, { author, sameUsers = [] 
 
   return {
     commandIdOf,
-    match,
+    match: (handle, origins) => names.load([handle]).then(() => match(handle, origins)),
     async findRecording(handle, origin) {
       for await (const commits of read(handle)) if (commits.some(({ events }) => isRecordOf(events[0], origin))) return undefined;
       const digest = digestOf(origin);
       return commandRequest(idOf('origin', digest), { type: 'RecordOrigin', digest });
     },
     async findNamed(origin) {
+      await names.load(named);
       for (const handle of named) if ((await match(handle, [origin])) === 'same') return handle;
       return undefined;
     },
     async matchAll(users, originsOf) {
       const matches = new Map<FileUser, Match>();
+      await names.load(users);
       for (let done = 0; done < users.length; done += concurrentReads) {
         signal.throwIfAborted();
         context.report({ phase: 'checking the users', done, total: users.length, unit: 'rows' });

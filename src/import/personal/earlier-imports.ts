@@ -4,11 +4,11 @@ import { type PostId, undatedPostTime } from '../../network/model/values/post-id
 import { plainArray } from '../../projections/postgres/database.ts';
 import { skipReasons } from '../archive/archived-post.ts';
 import { createFingerprinter, importedPostId } from '../authors.ts';
-import type { ImportContext } from '../context.ts';
+import type { NamedContext } from '../people/names.ts';
 import { type Skipped, skippedItem } from '../skipped.ts';
 import type { ArchivePost, PostsArchive } from '../posts-file.ts';
 import { ImportFileError } from '../text/import-file-error.ts';
-import { type FileUser, handleOf } from '../users.ts';
+import type { FileUser } from '../users.ts';
 import { withOwnPosts } from './own-posts.ts';
 
 export interface EarlierImports {
@@ -31,7 +31,7 @@ const select = `select entries.post_id as id, posts.closed
 const batchSize = 1_000;
 
 /** @throws {ImportFileError} */
-export async function findEarlierImports(archive: PostsArchive, context: ImportContext): Promise<EarlierImports> {
+export async function findEarlierImports(archive: PostsArchive, context: NamedContext): Promise<EarlierImports> {
   const database = await context.readModels?.();
   if (database === undefined) {
     // Actors detect a repeated post id, but a post that was imported from a table had a different id.
@@ -40,13 +40,13 @@ export async function findEarlierImports(archive: PostsArchive, context: ImportC
   }
   const tableFingerprintOf = createFingerprinter();
   function possibleIds({ author, id, time, tableKey }: ArchivePost): PostId[] {
-    const handle = handleOf(author);
-    const own = createFingerprinter()(`${handle}\n${id}`);
+    const key = context.names.keyOf(author);
+    const own = createFingerprinter()(`${key}\n${id}`);
     // Earlier releases stored a post from this very moment as undated.
-    const dated = [importedPostId(handle, own, time), ...(time === undatedPostTime ? [importedPostId(handle, own)] : [])];
+    const dated = [importedPostId(key, own, time), ...(time === undatedPostTime ? [importedPostId(key, own)] : [])];
     if (tableKey === undefined) return dated;
-    const fingerprint = tableFingerprintOf(`${handle}\n${tableKey}`);
-    return [...dated, importedPostId(handle, fingerprint), importedPostId(handle, fingerprint, time)];
+    const fingerprint = tableFingerprintOf(`${key}\n${tableKey}`);
+    return [...dated, importedPostId(key, fingerprint), importedPostId(key, fingerprint, time)];
   }
   const all = [...archive.posts, ...archive.omitted.filter(({ time }) => time !== undefined)];
   const warnings: Skipped[] = [];

@@ -1,5 +1,5 @@
 import { isStorable } from '../../actors/decider.ts';
-import { type UserId, userIdOf } from '../../events/ids.ts';
+import type { UserId } from '../../events/ids.ts';
 import { parseMutedWord } from '../../network/graph/filters/parse-word.ts';
 import type { ListId } from '../../network/feeds/lists/events.ts';
 import { findLists } from '../../network/feeds/lists/queries.ts';
@@ -8,9 +8,8 @@ import type { PostId } from '../../network/model/values/post-id.ts';
 import { canHide } from '../../network/content/threads/rules.ts';
 import { plainArray } from '../../projections/postgres/database.ts';
 import { createFingerprinter, importedPostId } from '../authors.ts';
-import type { ImportContext } from '../context.ts';
+import type { NamedContext } from '../people/names.ts';
 import type { ImportedPosts } from '../linked-posts.ts';
-import { handleOf } from '../users.ts';
 import type { ArchivedAccount } from './archived-account.ts';
 import { remainingMuteTiming } from './import-relations.ts';
 import type { ItemImporter } from './item-importer.ts';
@@ -20,10 +19,9 @@ export async function importAccount(
   account: ArchivedAccount,
   imported: ImportedPosts,
   importer: ItemImporter,
-  context: ImportContext,
+  context: NamedContext,
 ): Promise<void> {
-  const owner = handleOf(account.owner);
-  const ownerId = userIdOf(owner, context.namespace);
+  const ownerId = context.names.idOf(account.owner);
   // Command ids stay in the log forever, so they must not contain user text.
   const idOf = (kind: string, name: string) => importedPostId(`${kind} of ${ownerId}`, createFingerprinter()(name)) as string;
   for (const tag of account.tags) await importer.send('followed hashtag', ownerId, idOf('tag', tag), { type: 'FollowTag', tag }, tag);
@@ -60,9 +58,16 @@ export async function importAccount(
     const replyPolicy = account.listReplyPolicies.get(title);
     if (!known)
       await importer.send('list', ownerId, listId, { type: 'CreateList', listId, title, ...(replyPolicy && { replyPolicy }) }, title);
+    await context.names.load(members);
     for (const member of members) {
-      const memberId = member === account.formerName ? ownerId : userIdOf(member, context.namespace);
-      await importer.send('list member', ownerId, idOf(listId, member), { type: 'AddToList', listId, memberId }, `${title}: ${member}`);
+      const memberId = member === account.formerName ? ownerId : context.names.idOf(member);
+      await importer.send(
+        'list member',
+        ownerId,
+        idOf(listId, context.names.keyOf(member)),
+        { type: 'AddToList', listId, memberId },
+        `${title}: ${member}`,
+      );
     }
     context.report({ phase: 'lists', done: at + 1, total: account.lists.size, unit: 'rows' });
   }
@@ -71,7 +76,7 @@ export async function importAccount(
 /**
  * The usual permission check applies, because an export can name any post. Replies that the owner already hid or unhid here are skipped.
  */
-async function hideReplies(ownerId: UserId, replies: readonly PostId[], importer: ItemImporter, context: ImportContext): Promise<void> {
+async function hideReplies(ownerId: UserId, replies: readonly PostId[], importer: ItemImporter, context: NamedContext): Promise<void> {
   if (replies.length === 0) return;
   const database = await context.readModels?.();
   const allowed = await database?.query<{ id: PostId }>({

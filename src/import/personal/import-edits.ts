@@ -2,14 +2,17 @@ import type { UserId } from '../../events/ids.ts';
 import type { DataJson } from '../../network/model/values/data.ts';
 import { live } from '../../network/model/sql/live-schema.ts';
 import type { Image } from '../../network/model/values/image.ts';
-import { extractEntities } from '../../text/entities.ts';
-import type { ImportContext } from '../context.ts';
+import { mentionedKeys } from '../../network/content/posts/details.ts';
+import { keepingNames, localNamesIn, resolveImportedNames } from '../../network/integration/import/resolved-names.ts';
+import type { ResolvedName } from '../../network/model/values/resolved-names.ts';
+import type { NamedContext } from '../people/names.ts';
 import type { PostsArchive } from '../posts-file.ts';
 import type { ItemImporter } from './item-importer.ts';
 
 interface StoredPost {
   readonly author: UserId;
   readonly text: string;
+  readonly resolvedNames: readonly ResolvedName[] | null;
   readonly warning: string | null;
   readonly sensitive: boolean;
   readonly visibility: 'followers' | 'unlisted' | null;
@@ -20,12 +23,13 @@ interface StoredPost {
 }
 
 const select = `select author_id as author, text, content_warning as warning, sensitive, media::json, data,
+    resolved_names::json as "resolvedNames",
     case when closed then 'followers' when unlisted then 'unlisted' end as visibility,
     coalesce(edit_count, 0)::int as edits, coalesce(edited_at, case when history then 0 else created_at end)::float8 as "changedAt"
   from ${live}.posts where id = $1`;
 
 /** Updates previously imported posts whose archived version is newer, and corrects those that an earlier release misread. */
-export async function importEdits({ posts }: PostsArchive, importer: ItemImporter, context: ImportContext): Promise<void> {
+export async function importEdits({ posts }: PostsArchive, importer: ItemImporter, context: NamedContext): Promise<void> {
   for (const { id, url, time, editedAt = 0 } of posts)
     if (editedAt > time!) importer.skipItem('histories of edited posts, since the archive has only the last version', url ?? id);
   const edited = posts.flatMap((post) => {
@@ -53,7 +57,9 @@ export async function importEdits({ posts }: PostsArchive, importer: ItemImporte
       importer.skipItem('edits from before the post was imported or last edited here', url ?? id);
       continue;
     }
+    await context.names.load(localNamesIn(text));
     const details = {
+      ...resolveImportedNames(text, keepingNames(stored, context.names.findKey)),
       ...(contentWarning && { contentWarning }),
       ...((sensitive || stored.sensitive) && { sensitive: true as const }),
       ...(language && { language }),
@@ -62,7 +68,8 @@ export async function importEdits({ posts }: PostsArchive, importer: ItemImporte
       ...(stored.data && { data: stored.data }),
     };
     const asked = String(editedAt);
-    const edit = { postId, number: stored.edits + 1, text, details, formerHandles: extractEntities(stored.text).handles };
+    const formerHandles = mentionedKeys({ text: stored.text, ...(stored.resolvedNames && { resolvedNames: stored.resolvedNames }) });
+    const edit = { postId, number: stored.edits + 1, text, details, formerHandles };
     await importer.send(
       'edit',
       stored.author,

@@ -1,20 +1,21 @@
-import { type UserId, userIdOf } from '../../events/ids.ts';
+import type { UserId } from '../../events/ids.ts';
 import { MediaError } from '../../media/image.ts';
 import { isInactive } from '../../network/visibility/accounts-sql.ts';
 import { live } from '../../network/model/sql/live-schema.ts';
 import type { Image } from '../../network/model/values/image.ts';
 import { findConversationWith } from '../../network/messaging/direct-messages/queries/conversations.ts';
-import { conversationIdOf } from '../../network/messaging/direct-messages/events.ts';
+import { conversationIdOf, type MessageId } from '../../network/messaging/direct-messages/events.ts';
 import { resolveConversationId } from '../../network/messaging/groups/queries.ts';
 import { canWrite } from '../../network/messaging/direct-messages/policy.ts';
 import { plainArray, type Queryable } from '../../projections/postgres/database.ts';
-import type { ImportContext } from '../context.ts';
+import type { NamedContext } from '../people/names.ts';
 import type { ImageUploader } from '../images/intake.ts';
 import type { ArchivedMessage } from './messages-file.ts';
 import type { Handle } from '../../platform/handle.ts';
 import type { Accounts, Match } from '../people/accounts.ts';
 import { addressOf, type PersonOrigin } from '../people/origin.ts';
 import type { ItemImporter } from './item-importer.ts';
+import { importedPostId } from '../authors.ts';
 
 interface Recipient {
   readonly handle: Handle;
@@ -28,7 +29,7 @@ export async function importMessages(
   messages: readonly ArchivedMessage[],
   accounts: Accounts,
   importer: ItemImporter,
-  context: ImportContext,
+  context: NamedContext,
 ): Promise<void> {
   const database = await context.readModels?.();
   if (database === undefined) return importer.skip('messages, since this node has no database', messages.length);
@@ -46,12 +47,13 @@ export async function importMessages(
   for (const [at, message] of messages.entries()) {
     context.signal.throwIfAborted();
     if (at % messagesPerReport === 0) reportProgress(at);
-    const { id: messageId, text } = message;
+    const { text, fingerprint, time } = message;
+    const messageId = importedPostId(`message of ${context.names.keyOf(message.from)}`, fingerprint, time) as string as MessageId;
     const existing = await database.query({ text: `select from ${live}.sent_messages where id = $1`, values: [messageId] });
     if (existing.length > 0) continue;
-    const from = userIdOf(message.from, context.namespace);
+    const from = context.names.idOf(message.from);
     const found = await Promise.all(message.to.map((handle) => findRecipient(handle, message.site)));
-    const to = found.map(({ handle }) => userIdOf(handle, context.namespace));
+    const to = found.map(({ handle }) => context.names.idOf(handle));
     const skipReason = await findSkipReason(database, from, to);
     if (skipReason !== undefined) {
       importer.skip(skipReason);

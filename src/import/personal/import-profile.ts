@@ -1,12 +1,12 @@
 import { limits } from '../../config/limits.ts';
-import { type UserId, userIdOf } from '../../events/ids.ts';
+import type { UserId } from '../../events/ids.ts';
 import { MediaError } from '../../media/image.ts';
 import { profileImageKinds } from '../../network/identity/accounts/events.ts';
 import { parseBio, parseName, parseProfileFields } from '../../network/identity/accounts/names.ts';
 import { live } from '../../network/model/sql/live-schema.ts';
 import type { Image } from '../../network/model/values/image.ts';
 import type { ProfileField } from '../../network/model/rows/user-row.ts';
-import type { ImportContext } from '../context.ts';
+import type { NamedContext } from '../people/names.ts';
 import { handleOf } from '../users.ts';
 import type { ArchivedAccount } from './archived-account.ts';
 import type { ItemImporter } from './item-importer.ts';
@@ -17,12 +17,12 @@ const selectBlank = `select from ${live}.users
   where id = $1 and lower(name) = handle and bio = '' and avatar is null and header is null and profile_fields is null`;
 
 /** Fills in a blank profile. A profile that its owner has already set up is never overwritten. */
-export async function importProfile(account: ArchivedAccount, importer: ItemImporter, context: ImportContext): Promise<void> {
+export async function importProfile(account: ArchivedAccount, importer: ItemImporter, context: NamedContext): Promise<void> {
   const { profile } = account;
   const handle = handleOf(account.owner);
   const hasName = ![handle, account.formerName, ''].includes(profile.name);
   if (!hasName && !profile.bio && !profile.avatar && !profile.header && !profile.fields?.length && !profile.bot) return;
-  const ownerId = userIdOf(handle, context.namespace);
+  const [ownerId, key] = [context.names.idOf(handle), context.names.keyOf(handle)];
   const database = await context.readModels?.();
   if (database === undefined) return importer.skipItem('profiles, because this node has no database', handle);
   const blank = await database.query({ text: selectBlank, values: [ownerId] });
@@ -40,8 +40,8 @@ export async function importProfile(account: ArchivedAccount, importer: ItemImpo
   const fields = validFields(account, importer);
   const texts = { ...(name && { name }), ...(bio && { bio }), ...(fields.length > 0 && { fields }), ...(profile.bot && { bot: true }) };
   const images = await storeImages(account, ownerId, importer, context);
-  if (images.avatar ?? images.header) await importer.send('profile', ownerId, handle, { type: 'ChangeFaces', ...texts, faces: images });
-  else if (Object.keys(texts).length > 0) await importer.send('profile', ownerId, handle, { type: 'UpdateProfile', ...texts });
+  if (images.avatar ?? images.header) await importer.send('profile', ownerId, key, { type: 'ChangeFaces', ...texts, faces: images });
+  else if (Object.keys(texts).length > 0) await importer.send('profile', ownerId, key, { type: 'UpdateProfile', ...texts });
 }
 
 function validFields({ profile, owner }: ArchivedAccount, importer: ItemImporter): ProfileField[] {
@@ -63,7 +63,7 @@ async function storeImages(
   { profile, folder }: ArchivedAccount,
   owner: UserId,
   importer: ItemImporter,
-  context: ImportContext,
+  context: NamedContext,
 ): Promise<ProfileImages> {
   const images: ProfileImages = {};
   for (const purpose of profileImageKinds) {

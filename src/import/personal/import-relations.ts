@@ -1,12 +1,11 @@
 import type { Handle } from '../../platform/handle.ts';
 import type { EventLog } from '../../events/event-log.ts';
-import { userIdOf, userStreamOf, type UserId } from '../../events/ids.ts';
+import { userStreamOf, type UserId } from '../../events/ids.ts';
 import { isInactive } from '../../network/visibility/accounts-sql.ts';
 import type { MuteTiming } from '../../network/graph/relationships/mute-term.ts';
 import { live } from '../../network/model/sql/live-schema.ts';
-import type { Queryable } from '../../projections/postgres/database.ts';
-import type { ImportContext } from '../context.ts';
-import { handleOf } from '../users.ts';
+import { plainArray } from '../../projections/postgres/database.ts';
+import type { NamedContext } from '../people/names.ts';
 import type { ArchivedAccount } from './archived-account.ts';
 import type { Following } from './following-file.ts';
 import type { ItemImporter } from './item-importer.ts';
@@ -22,13 +21,13 @@ export async function importFollowsAmongArchives(
   accounts: readonly ArchivedAccount[],
   reportOthers: boolean,
   importer: ItemImporter,
-  context: ImportContext,
+  context: NamedContext,
 ): Promise<void> {
   if (accounts.every(({ following }) => following.length === 0)) return;
   const findAccount = indexByUsername(accounts, ({ formerName }) => formerName);
   const database = await context.readModels?.();
   for (const { owner, formerName, server, siteId, following, followOptions } of accounts) {
-    const followerId = userIdOf(handleOf(owner), context.namespace);
+    const followerId = context.names.idOf(owner);
     let everFollowed: ReadonlySet<UserId> | undefined;
     for (const handle of following) {
       const followee = findAccount(handle, { server, siteId });
@@ -43,7 +42,7 @@ export async function importFollowsAmongArchives(
         importer.skipItem('follows of private accounts whose own export does not list that follower', item);
         continue;
       }
-      const followeeId = userIdOf(handleOf(followee.owner), context.namespace);
+      const followeeId = context.names.idOf(followee.owner);
       const canApprove = isConfirmed && (await database?.query({ text: selectLock, values: [followeeId] }))?.length;
       if (canApprove && context.log) everFollowed ??= await readEverFollowed(context.log, followerId);
       // An approval that was given before is not repeated: the followee may have removed the follower since.
@@ -86,13 +85,14 @@ async function readEverFollowed(log: Pick<EventLog, 'read'>, user: UserId): Prom
 export async function importFollowing(
   { owner, handles, followOptions }: Following,
   importer: ItemImporter,
-  context: ImportContext,
+  context: NamedContext,
 ): Promise<void> {
-  const followerId = userIdOf(handleOf(owner), context.namespace);
-  const present = await findUsers(await context.readModels?.(), handles, `not ${isInactive('users.id')}`);
+  await context.names.load([owner]);
+  const followerId = context.names.idOf(owner);
+  const present = await findUsers(context, handles, `not ${isInactive('users.id')}`);
   for (const [done, handle] of handles.entries()) {
     if (present.has(handle)) context.report({ phase: 'follows', done, total: handles.length, unit: 'rows' });
-    const followeeId = userIdOf(handle, context.namespace);
+    const followeeId = context.names.idOf(handle);
     if (present.has(handle)) await importFollow(importer, followerId, followeeId, followOptions.get(handle), handle);
     else importer.skipItem('follows of people who have no active account here', handle);
   }
@@ -102,33 +102,36 @@ export async function importFollowing(
 export async function importBlocksAndMutes(
   { owner, blocked, muted }: ArchivedAccount,
   importer: ItemImporter,
-  context: ImportContext,
+  context: NamedContext,
 ): Promise<void> {
   if (blocked.length + muted.length === 0) return;
-  const ownerId = userIdOf(handleOf(owner), context.namespace);
-  const present = await findUsers(await context.readModels?.(), [...blocked, ...muted.map(({ handle }) => handle)]);
+  const ownerId = context.names.idOf(owner);
+  const present = await findUsers(context, [...blocked, ...muted.map(({ handle }) => handle)]);
   for (const handle of blocked) {
-    const otherId = userIdOf(handle, context.namespace);
+    const otherId = context.names.idOf(handle);
     if (present.has(handle)) await importer.send('block', ownerId, otherId, { type: 'BlockUser', otherId }, handle);
     else importer.skipItem('blocks of people who have no account here', handle);
   }
   for (const { handle, until } of muted) {
-    const [otherId, timing] = [userIdOf(handle, context.namespace), remainingMuteTiming(until, context)];
+    const [otherId, timing] = [context.names.idOf(handle), remainingMuteTiming(until, context)];
     if (!present.has(handle)) importer.skipItem('mutes of people who have no account here', handle);
     else if (timing) await importer.send('mute', ownerId, otherId, { type: 'MuteUser', otherId, ...timing }, handle);
   }
 }
 
 /** Undefined if the mute has expired. */
-export function remainingMuteTiming(until: number | undefined, { clock }: ImportContext): MuteTiming | undefined {
+export function remainingMuteTiming(until: number | undefined, { clock }: NamedContext): MuteTiming | undefined {
   if (until === undefined) return {};
   return until > clock.now() ? { term: { until, seconds: Math.ceil((until - clock.now()) / 1000) } } : undefined;
 }
 
-async function findUsers(database: Queryable | undefined, handles: readonly Handle[], condition = 'true'): Promise<Set<Handle>> {
-  const rows = await database?.query<{ handle: Handle }>({
-    text: `select handle from ${live}.users where handle = any(string_to_array($1, ',')) and ${condition}`,
-    values: [handles.join(',')],
+async function findUsers({ names, readModels }: NamedContext, handles: readonly Handle[], condition = 'true'): Promise<Set<Handle>> {
+  await names.load(handles);
+  const database = await readModels?.();
+  const rows = await database?.query<{ id: UserId }>({
+    text: `select id from ${live}.users where id = any($1::uuid[]) and ${condition}`,
+    values: [plainArray(handles.map(names.idOf))],
   });
-  return new Set(rows?.map(({ handle }) => handle));
+  const ids = new Set(rows?.map(({ id }) => id));
+  return new Set(handles.filter((handle) => ids.has(names.idOf(handle))));
 }

@@ -1,12 +1,12 @@
 import { basename, dirname } from 'node:path';
 import { isStorable } from '../../actors/decider.ts';
 import type { Handle } from '../../platform/handle.ts';
-import { parseAccountKey } from '../../events/ids.ts';
+import { parseHandleInput } from '../../network/model/lookups.ts';
 import { limits } from '../../config/limits.ts';
 import type { MessageDetails, MessageId } from '../../network/messaging/direct-messages/events.ts';
 import { parseAttachments } from '../archive/outbox.ts';
 import { type ReadContext, readObject } from '../archive/reading.ts';
-import { createFingerprinter, importedPostId } from '../authors.ts';
+import { createFingerprinter } from '../authors.ts';
 import { checkOwner, findArchives } from '../folders/find-archives.ts';
 import type { Folder } from '../folders/folder.ts';
 import { openFolder } from '../folders/open-folder.ts';
@@ -25,7 +25,7 @@ import { readSiteId } from '../people/site-id.ts';
 // are displayed in log order, so the exports of several users are merged by time.
 
 export interface ArchivedMessage {
-  readonly id: MessageId;
+  readonly fingerprint: Buffer;
   /** The export that contains the message's images. */
   readonly folder: Folder;
   readonly time: number;
@@ -90,9 +90,8 @@ export async function readMessages(
         if (typeof message === 'string') throw new ImportFileError(file, lineOf(at), `${message}: fix or remove this line`);
         // `to` is excluded, because participants who leave disappear from it in later exports.
         const fingerprint = fingerprintOf(JSON.stringify([record['conversation'], message.from, message.time, message.text]));
-        const id = importedPostId(`message of ${from}`, fingerprint, message.time) as string as MessageId;
         (message.from === owner ? own : received).add(context.retain(file, fingerprint.toString('base64')));
-        if (message.from === owner) sent.push({ ...context.retain(file, message), id, folder, from, formerName: owner, site });
+        if (message.from === owner) sent.push({ ...context.retain(file, message), fingerprint, folder, from, formerName: owner, site });
       }
     }
   }
@@ -138,7 +137,7 @@ function parseMessage({
   sensitive,
   from: sender,
   to: others,
-}: JsonRecord): Omit<ArchivedMessage, 'id' | 'folder' | 'formerName' | 'site'> | string {
+}: JsonRecord): Omit<ArchivedMessage, 'fingerprint' | 'folder' | 'formerName' | 'site'> | string {
   const time = typeof at === 'string' && /^\d{4}-.+(?:Z|[+-]\d\d:\d\d)$/.test(at) ? Date.parse(at) : NaN;
   if (!(time >= 0)) return '"at" must be a timestamp, such as "2026-01-31T12:00:00Z"';
   const from = participantIn(sender);
@@ -156,4 +155,4 @@ function parseMessage({
 /** Messages with remote users are valid in an export, although they are not imported. */
 const participantIn = (value: unknown): Handle | undefined => handleIn(value) ?? (normalizeAddress(String(value)) as Handle | undefined);
 
-const handleIn = (value: unknown): Handle | undefined => (typeof value === 'string' ? parseAccountKey(value) : undefined);
+const handleIn = (value: unknown): Handle | undefined => (typeof value === 'string' ? parseHandleInput(value) : undefined);

@@ -1,10 +1,9 @@
 import type { EventLog } from '../../events/event-log.ts';
-import { type UserId, userIdOf, userStreamOf } from '../../events/ids.ts';
+import { type UserId, userStreamOf } from '../../events/ids.ts';
 import { createdAtOf } from '../../network/content/posts/history.ts';
 import { type PostId, postTime } from '../../network/model/values/post-id.ts';
-import type { ImportContext } from '../context.ts';
+import type { NamedContext } from '../people/names.ts';
 import type { ArchivePost, PostsArchive } from '../posts-file.ts';
-import { handleOf } from '../users.ts';
 
 // A Starling export may come from this very site. Its posts then have other ids than an import would give them, so they are recognized by
 // their author and their time in milliseconds.
@@ -21,12 +20,12 @@ export async function readPostTimes(log: Pick<EventLog, 'read'>, user: UserId): 
 }
 
 /** Gives an `existingId` to the posts that are or were here. */
-export async function withOwnPosts(archive: PostsArchive, context: ImportContext): Promise<PostsArchive> {
+export async function withOwnPosts(archive: PostsArchive, context: NamedContext): Promise<PostsArchive> {
   // Tweets can share a time, so each post here stands for at most one in the archive.
   const claimed = new Set(archive.posts.map(({ existingId }) => existingId));
   const unclaimed = new Map<string, PostId[]>();
   for (const { owner } of archive.accounts.filter(({ network }) => network === 'starling')) {
-    for (const [id, time] of (await context.readPostTimes?.(userIdOf(handleOf(owner), context.namespace))) ?? []) {
+    for (const [id, time] of (await context.readPostTimes?.(context.names.idOf(owner))) ?? []) {
       const key = `${owner} ${time}`;
       if (!claimed.has(id) && !unclaimed.get(key)?.push(id)) unclaimed.set(key, [id]);
     }

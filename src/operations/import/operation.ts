@@ -30,6 +30,7 @@ import { parseUrl } from '../../text/parse-url.ts';
 import { areReadersUndecided, readIsClosedSite } from '../../network/instance/members-only/setting.ts';
 import { postLength } from '../../network/content/post-length/setting.ts';
 import type { ControlRequest } from '../control/protocol.ts';
+import { asOperator } from '../admin/as-operator.ts';
 
 /** Nodes that are running an import. A concurrent import would only fill the mailboxes. */
 const importing = new WeakSet<Node>();
@@ -107,6 +108,7 @@ export const importOperation = defineOperation('import', parameters, async (node
       log: node.log,
       readPostTimes: (user: UserId) => readPostTimes(node.log, user),
       readModels,
+      claimer: readSide && asOperator(node, context),
       isClosedSite: await readIsClosedSite(node),
       areReadersUndecided: await areReadersUndecided(node.log),
       postLength: (await postLength.read(node.log)).value,
