@@ -68,6 +68,10 @@ export function findWarnings(recovery: RecoveryPreview & Partial<RecoveredSystem
 
   return [
     ...describeUnreadable(recovery),
+    ...recovery.settledHandles.displaced.map(
+      ({ former, handle }) =>
+        `@${former} belongs to its earlier holder again, so the account that took it is now @${handle}. Give it another handle with "starling user rename".`,
+    ),
     emptied.length > 0 &&
       `other servers know these later accounts, so they remain, but empty and without a password: ${emptied.join(', ')}. Give each owner a link from "starling user link".`,
     omitted.hasMigration &&

@@ -58,7 +58,11 @@ export class CarryOvers {
       if (event.type === 'MessageSent') this.#lostPosts.add(event.messageId);
       if (event.type === 'PostCreated') this.#lostPosts.add(event.postId);
     }
-    if ((owner === undefined || this.#accounts.has(commit.stream)) && findUndone(commit).length > 0) this.#streams.add(commit.stream);
+    if ((this.#isKept(commit.stream) || isClaim(commit)) && findUndone(commit).length > 0) this.#streams.add(commit.stream);
+  }
+
+  #isKept(stream: StreamName): boolean {
+    return streamOwner(stream) === undefined || this.#accounts.has(stream);
   }
 
   async decide(log: EventLog, objection: Objection, signal: AbortSignal): Promise<Decided> {
@@ -79,7 +83,7 @@ export class CarryOvers {
           else if (commit.commit <= this.#lastOmitted) omitted.push(commit);
         }
       const history = { ...others, kept, later: omitted.flatMap(({ events }) => events) } as History;
-      const undone = omitted.flatMap(findUndone);
+      const undone = omitted.filter((commit) => this.#isKept(stream) || isClaim(commit)).flatMap(findUndone);
       const [accepted, objected] = [undone.filter((each) => !isObjectedTo(each)), undone.filter(isObjectedTo)];
       carriedOver.push(summarize(stream, accepted, history), repeat(stream, accepted, history));
       undoneRestrictions.push(summarize(stream, objected, history), repeat(stream, objected, history));
@@ -89,6 +93,9 @@ export class CarryOvers {
     return { carriedOver: ordered, undoneRestrictions: undoneRestrictions.flat() };
   }
 }
+
+/** A claim belongs to a name, so it outlasts the account in whose stream it is. */
+const isClaim = ({ events }: RecordedCommit): boolean => events[0].type === 'HandleClaimed';
 
 function findUndone(commit: RecordedCommit): Undone[] {
   // A migration's deletion is undone with it, although it takes the form of a removal or a suspension.

@@ -2,7 +2,7 @@ import type { EventLog } from '../../events/event-log.ts';
 import type { EventType } from '../../events/event-types.ts';
 import { streamOwner, userStreamOf, type UserId } from '../../events/ids.ts';
 import { packEventPosition } from '../../events/position.ts';
-import type { Handle } from '../../platform/handle.ts';
+import type { AccountKey } from '../../platform/handle.ts';
 import { plainArray } from '../../projections/postgres/database.ts';
 import { readCommits } from '../log-copy/read-commits.ts';
 import { createFilter } from '../log-repair/give-up/give-up.ts';
@@ -10,6 +10,7 @@ import { countLostTypes } from '../log-repair/give-up/lost-types.ts';
 import { readOwners } from '../log-repair/give-up/owners.ts';
 import { findPrecautions } from '../log-repair/give-up/precautions.ts';
 import { recreateEvents, type Addition } from '../log-repair/give-up/recreate-events.ts';
+import { keyOfUsersRow } from '../log-repair/give-up/traces.ts';
 import type { ReadModels } from '../log-repair/read-models.ts';
 import type { OperationContext } from '../runtime/context.ts';
 import { reserveHandle } from './lost-accounts.ts';
@@ -59,15 +60,16 @@ async function reserveUsernames(log: EventLog, end: number, { database, network:
   const text = `with remote as (select id from ${schema}.users where handle like '%@%'),
       contacts as (select follower as one, followee as other from ${schema}.follows
         union all select sender, user_id from ${schema}.deliveries)
-    select id, handle from ${schema}.users where place >= $1 and handle not like '%@%' and id in (
+    select id, ${keyOfUsersRow} as key from ${schema}.users where place >= $1 and handle not like '%@%' and id in (
       select one from contacts where other in (table remote) union select other from contacts where one in (table remote))`;
   const rows = await database.transaction({ noTimeout: true }, (db) =>
-    db.query<{ id: UserId; handle: Handle }>({ text, values: [packEventPosition(end + 1, 0)] }),
+    db.query<{ id: UserId; key: AccountKey }>({ text, values: [packEventPosition(end + 1, 0)] }),
   );
   const additions: Addition[] = [];
-  for (const { id, handle } of rows) {
+  for (const { id, key } of rows) {
     const stream = userStreamOf(id);
-    if ((await log.head(stream)) === 'no-stream') additions.push({ stream, event: reserveHandle({ stream, handle })[0]![0]! });
+    if ((await log.head(stream)) === 'no-stream')
+      additions.push({ stream, event: reserveHandle({ stream, key, handleEvents: [] })[0]![0]! });
   }
   return additions;
 }
@@ -90,7 +92,9 @@ async function withoutLostSubjects(all: readonly Addition[], log: EventLog, { da
   const kept: Addition[] = [];
   for (const { stream, event } of all) {
     const { blockedId, mutedId, followerId, userId } = event as object as Partial<Record<string, UserId>>;
-    const users = [streamOwner(stream), blockedId, mutedId, followerId, userId].filter((id) => id !== undefined);
+    // The stream of a claim need not exist.
+    const owner = event.type === 'HandleClaimed' ? undefined : streamOwner(stream);
+    const users = [owner, blockedId, mutedId, followerId, userId].filter((id) => id !== undefined);
     if ((await surviving(users)).length < users.length || (event.type === 'PostDeleted' && lostPosts.has(event.postId))) continue;
     const to = event.type === 'MessageSent' ? await surviving(event.to) : undefined;
     if (to?.length !== 0) kept.push({ stream, event: { ...event, ...(to && { to }) } });

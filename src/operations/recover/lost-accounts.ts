@@ -2,15 +2,18 @@ import type { RecordedCommit } from '../../events/event-log.ts';
 import type { DomainEvent } from '../../events/event-types.ts';
 import { streamOwner, type StreamName, type UserId } from '../../events/ids.ts';
 import { noPassword } from '../../network/identity/accounts/login-methods.ts';
-import type { Handle } from '../../platform/handle.ts';
+import type { AccountKey } from '../../platform/handle.ts';
 import { isRemoteHandle } from '../../text/addresses.ts';
+import { handleSetBy } from '../../network/moderation/administration/logged-handles.ts';
 
 // Other servers know an account by its handle. Whoever registered the handle of an account that a recovery omits would inherit its approved
 // follows and its conversations there, so the recovered log keeps an empty account in its place.
 
 export interface LostAccount {
   readonly stream: StreamName;
-  readonly handle: Handle;
+  readonly key: AccountKey;
+  /** The events of each commit that changed or forgot one of its handles. The first is that of its registration, and may be empty. */
+  readonly handleEvents: DomainEvent[][];
   /** It lets the product find its user again. */
   externalId?: string;
   isDeleted?: true;
@@ -36,7 +39,7 @@ export class LostAccounts {
     if (owner === undefined) return;
     for (const event of events) {
       if (event.type === 'UserRegistered' && isRemoteHandle(event.handle)) this.#remote.add(owner);
-      else if (event.type === 'UserRegistered') this.#lost.set(owner, { stream, handle: event.handle });
+      else if (event.type === 'UserRegistered') this.#lost.set(owner, { stream, key: event.handle, handleEvents: [] });
       const account = this.#lost.get(owner);
       if (account && event.type === 'AccountDeleted') account.isDeleted = true;
       if (account && event.type === 'ExternalIdLinked' && !this.#keptExternalIds.has(event.externalId))
@@ -47,6 +50,8 @@ export class LostAccounts {
       const isErasedContact = event.type === 'EventErased' && ['UserFollowed', 'MessageSent'].includes(event.erasedType);
       if (account && isErasedContact && this.#remote.size > 0) this.#knownElsewhere.add(account);
     }
+    const handleEvents = events.filter(({ type }) => type === 'HandleChanged' || type === 'HandleForgotten');
+    if (handleEvents.length > 0 || events[0].type === 'UserRegistered') this.#lost.get(owner)?.handleEvents.push(handleEvents);
   }
 
   knownElsewhere(): LostAccount[] {
@@ -60,8 +65,10 @@ export class LostAccounts {
 }
 
 /** The events of each commit of the empty account. */
-export function reserveHandle({ handle, externalId, isDeleted }: LostAccount): DomainEvent[][] {
-  const registered = { type: 'UserRegistered', handle, name: handle, passwordHash: noPassword } as const;
-  if (isDeleted) return [[registered], [{ type: 'AccountDeleted' }]];
-  return [externalId ? [registered, { type: 'ExternalIdLinked', externalId }] : [registered]];
+export function reserveHandle({ key, handleEvents, externalId, isDeleted }: LostAccount): DomainEvent[][] {
+  const name = handleEvents.flat().map(handleSetBy).findLast(Boolean) ?? key;
+  const [first = [], ...later] = handleEvents;
+  const registered: DomainEvent[] = [{ type: 'UserRegistered', handle: key, name, passwordHash: noPassword }, ...first];
+  if (externalId && !isDeleted) registered.push({ type: 'ExternalIdLinked', externalId });
+  return [registered, ...later.map((events) => [...events]), ...(isDeleted ? [[{ type: 'AccountDeleted' } as const]] : [])];
 }

@@ -15,7 +15,7 @@ import { OperationFailed } from '../runtime/operation-failed.ts';
 import type { Fault } from '../verify/findings.ts';
 import { verifySystem } from '../verify/verify-system.ts';
 import { markRecovered } from './isolation.ts';
-import { parseObjection, requireAccounts } from './objection.ts';
+import { findNamedStreams, parseObjection, requireAccounts } from './objection.ts';
 import { resolveBounds, type Until } from './point.ts';
 import { rewindRows } from './rewind-rows.ts';
 import type { RecoveryContext } from './context.ts';
@@ -82,10 +82,11 @@ async function survey(
   { until, undoRestrictions }: RecoveryRequest,
   { operation }: Context,
 ): Promise<RecoveryPreview> {
-  const objection = parseObjection(undoRestrictions, log.namespace);
+  const streams = await findNamedStreams(undoRestrictions === 'all' ? [] : undoRestrictions, log);
+  const objection = parseObjection(undoRestrictions, streams);
   const bounds = await endBeforeDamage(await resolveBounds(until, log, logId), { log, logId, damage });
   const found = await surveyLog(log, bounds, operation, objection);
-  requireAccounts(undoRestrictions, log.namespace, (stream) => found.accounts.has(stream) || found.laterHandles.has(stream));
+  requireAccounts(streams, (stream) => found.accounts.has(stream) || found.laterHandles.has(stream));
   return { ...found, logId, backupTime, damage };
 }
 

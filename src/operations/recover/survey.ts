@@ -15,20 +15,25 @@ import { OperationFailed } from '../runtime/operation-failed.ts';
 import { readCommits } from '../log-copy/read-commits.ts';
 import { ErasedContent, type Repair } from './erased-content.ts';
 import { trackImports, type ImportRun } from './imports.ts';
-import { LostAccounts, type LostAccount } from './lost-accounts.ts';
+import { LostAccounts, reserveHandle, type LostAccount } from './lost-accounts.ts';
 import { exceeds, type Bounds } from './point.ts';
 import { CarryOvers, type Decided } from './carry-over.ts';
 import { objectsTo, type Objection } from './objection.ts';
 import { isChannelId } from '../../network/model/values/channel.ts';
 import { isMigrated } from '../../network/integration/migration/command-ids.ts';
 import { EndedAccess } from '../../network/integration/migration/recovery.ts';
+import { handleSetBy } from '../../network/moderation/administration/logged-handles.ts';
+import { RecoveredHandles, type SettledHandles } from './settle-handles.ts';
 
 /** Describes a log on both sides of the recovery point. */
 export interface Survey extends Decided {
   readonly lastKept: RecordedCommit;
   /** State rows that were created after this time are omitted. */
   readonly time: number;
-  /** The accounts that exist at the point. A channel has no handle, so it gets a word that can replace an erased name. */
+  /**
+   * The accounts that exist at the point, with their handles in the recovered log. A channel has no handle, so it gets a word that can
+   * replace an erased name.
+   */
   readonly accounts: ReadonlyMap<StreamName, Handle>;
   /** The accounts that were registered after the point. One of them may have become a moderator. */
   readonly laterHandles: ReadonlyMap<StreamName, Handle>;
@@ -38,7 +43,8 @@ export interface Survey extends Decided {
   readonly repairs: ReadonlyMap<StreamName, readonly Repair[]>;
   readonly endedAccess: EndedAccess;
   /** The omitted accounts whose handles must stay taken. */
-  readonly reserved: readonly LostAccount[];
+  readonly reserved: readonly (LostAccount & { readonly handle: Handle })[];
+  readonly settledHandles: SettledHandles;
   /** Changes if an erasure changes any of the kept commits. */
   readonly redactionDigest: string;
   readonly omitted: Readonly<Omitted>;
@@ -81,6 +87,7 @@ export async function surveyLog(
   const carryOvers = new CarryOvers(accounts);
   const endedAccess = new EndedAccess();
   const lostAccounts = new LostAccounts();
+  const handles = new RecoveredHandles();
   const omitted: Omitted = {
     first: undefined,
     commits: 0,
@@ -113,6 +120,7 @@ export async function surveyLog(
       if (event.type === 'ProfileChanged' && event.name !== undefined && isChannelId(streamOwner(commit.stream)!))
         channelNames.set(commit.stream, event.name);
       if (event.type === 'AccountDeleted') accounts.delete(commit.stream);
+      handles.apply(commit.stream, event);
       addImages(event);
     }
   }
@@ -126,7 +134,10 @@ export async function surveyLog(
     carryOvers.omit(commit);
     endedAccess.add(commit, !objectsTo(objection, commit));
     lostAccounts.omit(commit);
-    if (commit.events[0].type === 'UserRegistered') laterHandles.set(commit.stream, commit.events[0].handle);
+    for (const event of commit.events) {
+      const handle = handleSetBy(event);
+      if (handle && !accounts.has(commit.stream)) laterHandles.set(commit.stream, handle);
+    }
     omitted.hasMigration ||= isMigrated(commit);
     if (streamOwner(commit.stream) !== undefined && !accounts.has(commit.stream)) return;
     erased.omit(commit);
@@ -163,6 +174,13 @@ export async function surveyLog(
     erased.append(stream, events);
     events.forEach(addImages);
   }
+  const [repairs, reserved] = [erased.repairs(), lostAccounts.knownElsewhere()];
+  // This is the order in which `writeLog` appends them.
+  for (const account of reserved) for (const event of reserveHandle(account).flat()) handles.apply(account.stream, event);
+  for (const { stream, events } of decided.carriedOver) for (const event of events) handles.apply(stream, event);
+  for (const [stream, all] of repairs) for (const repair of all) if (repair !== 'password') handles.apply(stream, repair);
+  const settledHandles = handles.settle(log.namespace);
+  for (const [stream, key] of accounts) accounts.set(stream, handles.handleOf(stream) ?? key);
   return {
     lastKept,
     time,
@@ -170,10 +188,11 @@ export async function surveyLog(
     laterHandles,
     channelNames,
     images,
-    repairs: erased.repairs(),
+    repairs,
     ...decided,
     endedAccess,
-    reserved: lostAccounts.knownElsewhere(),
+    reserved: reserved.map((account) => ({ ...account, handle: handles.handleOf(account.stream)! })),
+    settledHandles,
     redactionDigest: digest.result(),
     omitted,
     imports,

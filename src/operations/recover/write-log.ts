@@ -33,6 +33,7 @@ export async function writeLog(source: EventLog, survey: Survey, directory: stri
   try {
     await append(rewindsStream, [{ type: 'SiteRewound', cause: 'recovery' }]);
     await append(outboundStream, [{ type: 'OutboundBlocked' }]);
+    for (const account of survey.reserved) for (const events of reserveHandle(account)) await append(account.stream, events);
     const pending: DomainEvent[] = [];
     for (const [index, { stream, events, rule, commit }] of survey.carriedOver.entries()) {
       for (const event of events) pending.push(event);
@@ -48,7 +49,7 @@ export async function writeLog(source: EventLog, survey: Survey, directory: stri
         events.map((event) => (event.type === 'ProfileChanged' && event.name === '' ? { ...event, name } : event)),
       );
     }
-    for (const account of survey.reserved) for (const events of reserveHandle(account)) await append(account.stream, events);
+    for (const { stream, event } of survey.settledHandles.events) await append(stream, [event]);
     return log;
   } catch (error) {
     await log.close();

@@ -1,5 +1,5 @@
 import { runsStream, userIdOf, streamOwner, userStreamOf, type RunId, type StreamName, type UserId } from '../../events/ids.ts';
-import type { Handle } from '../../platform/handle.ts';
+import type { AccountKey } from '../../platform/handle.ts';
 import type { DomainEvent, UserEvent } from '../../events/event-types.ts';
 import { unpackCommitNumber, packEventPosition } from '../../events/position.ts';
 import type { Findings } from './findings.ts';
@@ -8,6 +8,7 @@ import { createSorter, type Group, type SortContext } from '../sort/sorter.ts';
 import { findSystemStream } from '../../network/system-streams.ts';
 import { isChannelId } from '../../network/model/values/channel.ts';
 import { isLostEvent, isStandInHandle } from '../log-repair/give-up/placeholders.ts';
+import { isClaimEvent } from '../../network/moderation/administration/logged-handles.ts';
 
 // Events are checked in two passes. The first groups them by user, and tracks less state than an actor does. Checks that involve other
 // users are forwarded to the second pass, which groups by entity: a post, message, report or account.
@@ -177,11 +178,12 @@ function createUserChecker(id: UserId, namespace: string, forward: Forward): (re
       else if (by === id || !isRegistered) forward(subject, place, [type, by, true]);
       return false;
     }
+    if (isClaimEvent(type)) return false;
     if (isRegistered) return checkOwnEvent(record, place);
     if (type !== (isChannelId(id) ? 'ChannelCreated' : 'UserRegistered')) return 'comes before its user has registered';
     isRegistered = true;
     if (isChannelId(id) || isStandInHandle(subject, userStreamOf(id))) return false;
-    return id !== userIdOf(subject as Handle, namespace) && 'registers a handle that belongs to another id';
+    return id !== userIdOf(subject as AccountKey, namespace) && 'registers a handle that belongs to another id';
   };
 }
 

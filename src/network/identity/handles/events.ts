@@ -11,8 +11,8 @@ export const commandLineChanger = 'command-line';
 
 const nameKey = (nameId: UserId) => `handle ${nameId}`;
 
-/** Without its claim, a stranger could register the handle that a repeated change gives to an account. */
-const keepClaims: CarryOver = { keeps: 'the reservation of handles', carryOver: (undone) => undone.slice(-1) };
+/** Without its claim, a stranger could register the handle that a repeated change gives to an account. Earlier claims show who has had it. */
+const keepClaims: CarryOver = { keeps: 'the reservation of handles', carryOver: (undone) => undone };
 
 /** An erased handle is empty. */
 const erasableHandle = field.text.as<Handle>().personal();
@@ -21,6 +21,19 @@ const keptUnlessForgotten = {
   outlivesStream: true,
   repair: { noneBecause: 'a recovery repeats the later change, and the read models ignore an empty handle' },
 } as const;
+
+/** Selects the fields of each `HandleChanged` that has left a row in the schema, with its `owner` and `place`. */
+export const selectHandleChanges = (schema: string): string => `
+  select user_id as owner, place, version, coalesce(taken.handle, '') as handle, taken.name_id as "nameId",
+    nullif(not is_address, false) as "keepsAddress", case when not by_member then '${commandLineChanger}' end as by,
+    case when is_rename then coalesce(before.handle, '') end as former,
+    case when is_rename then coalesce(before.name_id, taken.name_id) end as "formerId"
+  from ${schema}.handles taken join ${schema}.handle_changes using (user_id, place) left join lateral (
+    select name_id, handle, place as since from ${schema}.handles other
+    where other.user_id = taken.user_id and other.place <= taken.place and other.name_id <> taken.name_id
+    order by other.place desc, other.name_id = other.user_id limit 1) before on true
+  -- The row of the key is added together with that of the next handle.
+  where taken.name_id <> user_id or since is distinct from place`;
 
 export const handleEvents = {
   /** In the stream of a name: the account may take this name, as long as it is still at `version`. See `claims.ts`. */
@@ -57,13 +70,10 @@ export const handleEvents = {
     affects: ['cache', 'timelines'],
     ifUndone: repeat('username change'),
     ifLost: {
+      // A later change that has survived must remain the last one.
       recreate: [
-        `select id as owner, a.handle, name_id as "nameId", b.handle as former,
-            coalesce((select name_id from rebuilt.handles where user_id = id and handle = b.handle), id) as "formerId",
-            nullif(a.keeps_address, false) as "keepsAddress",
-            (select max(version) from live.handle_changes where user_id = id) as version
-          from live.users a join rebuilt.users b using (id) join live.handles on user_id = id and handles.handle = a.handle
-          where a.handle <> b.handle`,
+        `select * from (${selectHandleChanges('live')}) change
+          where version > coalesce((select max(version) from rebuilt.handle_changes where user_id = owner), 0) order by place`,
       ],
     },
     redaction: {

@@ -9,7 +9,7 @@ import { isFinalDeletion } from '../../../network/content/posts/final-deletion.t
  * what the edit history, exports, the event feed, extensions and future reports read from the log.
  */
 export class ChangedContent {
-  /** The first changed commit of each post, message and record, and of what lasts as long as the account. */
+  /** The first changed commit of each post, message, record and handle, and of what lasts as long as the account. */
   readonly #changes = new Map<string, { readonly commitName: string; readonly what: string }>();
   /** The same for images, by post and image id. An edit can delete them. */
   readonly #images = new Map<string, Map<string, string>>();
@@ -35,6 +35,10 @@ export class ChangedContent {
       if (!this.#changes.has(id)) this.#changes.set(id, { commitName, what });
     };
     if (after.type !== before.type || before.type === 'ExternalIdLinked') return add('account', 'the history of an account');
+    if (before.type === 'HandleChanged' && after.type === 'HandleChanged') {
+      if (before.handle !== after.handle) add(before.nameId, 'a handle');
+      if (before.former !== after.former) add(before.formerId!, 'a handle');
+    }
     if (before.type === 'MessageSent') return add(before.messageId, 'a direct message');
     if (before.type === 'RecordCreated') return add(before.recordId, 'a record');
     if (!isVersion(before) || !isVersion(after)) return;
@@ -47,6 +51,7 @@ export class ChangedContent {
 
   #forgetDeleted(event: DomainEvent): void {
     if (event.type === 'MessageDeleted') this.#changes.delete(event.messageId);
+    if (event.type === 'HandleForgotten') this.#changes.delete(event.nameId);
     if (event.type === 'RecordDeleted') this.#changes.delete(event.recordId);
     if (isFinalDeletion(event)) for (const changes of [this.#changes, this.#images]) changes.delete(event.postId);
     if (event.type !== 'PostEdited') return;

@@ -10,8 +10,18 @@ import { nameCommit, pairCommits, unsafe, type CommitPair } from './difference.t
 type Field = keyof UserState;
 type States = [original: UserState, copy: UserState];
 
-/** A deleted account keeps its handle, and moderators can still decide reports about it. */
-const usedAfterDeletion: readonly Field[] = ['registered', 'standing', 'moderated', 'posts', 'deletedPosts', 'messages', 'deletedMessages'];
+/** A deleted account keeps its handle, its key can still be claimed, and moderators can still decide reports about it. */
+const usedAfterDeletion: readonly Field[] = [
+  'registered',
+  'standing',
+  'handleClaim',
+  'handleVersion',
+  'moderated',
+  'posts',
+  'deletedPosts',
+  'messages',
+  'deletedMessages',
+];
 
 /** Checks that an account has the same content and the same actor state at the cutoff in both logs. */
 export async function compareAccount(comparison: Comparison, user: UserId): Promise<void> {

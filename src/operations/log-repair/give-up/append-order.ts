@@ -2,6 +2,11 @@ import type { EventType } from '../../../events/event-types.ts';
 
 /** Only the recreated events that depend on each other are listed. The others follow them. */
 const order: readonly EventType[] = [
+  // The handles of a deleted account stay reserved.
+  'HandleClaimed',
+  'HandleChanged',
+  'HandleForgotten',
+
   // Nothing is appended after the deletion of an account, and a lock turns the follows after it into requests.
   'AccountDeleted',
   'AccountSuspended',

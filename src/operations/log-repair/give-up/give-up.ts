@@ -85,12 +85,12 @@ export async function giveUp(sources: Sources, operation: OperationContext): Pro
   };
 }
 
-/** Drops repetitions, and whatever would follow the deletion of its account. */
+/** Drops repetitions, and whatever would follow the deletion of its account, except a claim to its key. */
 export function createFilter(deletedStreams: readonly StreamName[]): (addition: Addition) => boolean {
   const [deleted, seen] = [new Set(deletedStreams), new Set<string>()];
   return ({ stream, event }) => {
     const key = JSON.stringify([stream, event.type === 'PostDeleted' ? event.postId : event]);
-    if (deleted.has(stream) || seen.has(key)) return false;
+    if ((deleted.has(stream) && event.type !== 'HandleClaimed') || seen.has(key)) return false;
     seen.add(key);
     if (event.type === 'AccountDeleted') deleted.add(stream);
     return true;

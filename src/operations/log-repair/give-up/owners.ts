@@ -1,5 +1,6 @@
 import type { EventLog } from '../../../events/event-log.ts';
 import { streamOwner, type StreamName } from '../../../events/ids.ts';
+import { handleSetBy } from '../../../network/moderation/administration/logged-handles.ts';
 
 interface Owner {
   name: string;
@@ -14,7 +15,8 @@ export async function readOwners(streams: Iterable<StreamName>, log: EventLog): 
     owners.set(stream, owner);
     for await (const batch of log.read(stream))
       for (const event of batch.flatMap(({ events }) => events)) {
-        if (event.type === 'UserRegistered') owner.name = `@${event.handle}`;
+        const handle = handleSetBy(event);
+        if (handle) owner.name = `@${handle}`;
         if (event.type === 'ChannelCreated') owner.name = `channel ${id}`;
         if (event.type === 'AccountDeleted') owner.isDeleted = true;
       }

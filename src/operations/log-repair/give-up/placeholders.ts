@@ -2,7 +2,7 @@ import { limits } from '../../../config/limits.ts';
 import type { RecordedCommit } from '../../../events/event-log.ts';
 import type { DomainEvent } from '../../../events/event-types.ts';
 import { rewindsStream, streamOwner, type StreamName } from '../../../events/ids.ts';
-import type { Handle } from '../../../platform/handle.ts';
+import type { AccountKey } from '../../../platform/handle.ts';
 import type { Commits } from '../commits.ts';
 import type { DamagedLog } from '../damaged-log.ts';
 import { endAfter, type Gaps, type StreamEnd } from '../gaps.ts';
@@ -14,7 +14,7 @@ export const lostEvent = { type: 'EventErased', erasedType: 'EventLost' } as con
 export const isLostEvent = (event: DomainEvent): boolean => event.type === lostEvent.type && event.erasedType === lostEvent.erasedType;
 
 /** For an account whose handle is lost. Its id must stay taken, or whoever registers the handle would inherit its data. */
-export const standInHandle = (stream: StreamName): Handle => `lost_${stream.slice(-10)}` as Handle;
+export const standInHandle = (stream: StreamName): AccountKey => `lost_${stream.slice(-10)}` as AccountKey;
 
 export const isStandInHandle = (handle: string, stream: StreamName): boolean => handle === standInHandle(stream);
 

@@ -67,15 +67,18 @@ export async function findPrecautions(lost: readonly LostCommit[], types: readon
  * commit may have done.
  */
 export async function closeAccount(stream: StreamName, unknownCommit: number, log: EventLog): Promise<Addition[]> {
-  let [isSuspended, hasOldPassword, awaitsDeletion] = [false, false, false];
+  let [exists, isSuspended, hasOldPassword, awaitsDeletion] = [false, false, false, false];
   for await (const batch of log.read(stream))
     for (const { commit, events } of batch)
       for (const event of events) {
+        exists ||= event.type === 'UserRegistered' || event.type === 'ChannelCreated';
         if (event.type === 'AccountSuspended' || event.type === 'AccountRestored') isSuspended = event.type === 'AccountSuspended';
         if (event.type === 'DeletionDeferred' && !event.postId) awaitsDeletion = true;
         if (event.type === 'AccountRestored' || event.type === 'DeletionCanceled') awaitsDeletion = false;
         if ('passwordHash' in event) hasOldPassword = commit < unknownCommit && event.passwordHash !== noPassword;
       }
+  // The stream of a name may have only claims.
+  if (!exists) return [];
   const events: DomainEvent[] = isSuspended ? [] : [{ type: 'AccountSuspended' }];
   if (hasOldPassword) events.push({ type: 'PasswordChanged', passwordHash: noPassword });
   if (awaitsDeletion) events.push({ type: 'DeletionCanceled' });

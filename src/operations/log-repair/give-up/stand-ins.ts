@@ -1,16 +1,17 @@
 import type { RecordedCommit } from '../../../events/event-log.ts';
-import type { DomainEvent } from '../../../events/event-types.ts';
+import type { DomainEvent, EventType } from '../../../events/event-types.ts';
 import { rewindsStream, streamOwner, userIdOf } from '../../../events/ids.ts';
 import { noPassword } from '../../../network/identity/accounts/login-methods.ts';
 import { isChannelId } from '../../../network/model/values/channel.ts';
-import type { Handle } from '../../../platform/handle.ts';
+import { isClaimEvent } from '../../../network/moderation/administration/logged-handles.ts';
+import type { AccountKey } from '../../../platform/handle.ts';
 import type { Commits } from '../commits.ts';
 import type { DamagedLog } from '../damaged-log.ts';
 import { readRemains } from '../remains.ts';
 import { lostEvent, standInHandle } from './placeholders.ts';
 import type { Trace } from './traces.ts';
 
-// Later events depend on some lost ones, such as a registration. A placeholder then holds the least that they need.
+// Later events depend on some lost ones, such as a registration or a rename. A placeholder then holds the least that they need.
 
 interface Evidence extends Pick<DamagedLog, 'remainsOf'> {
   readonly commits: Commits;
@@ -30,13 +31,17 @@ function findStandIns({ commit, stream, predecessor }: RecordedCommit, { commits
       commits.at(predecessor ?? 0)?.events[0].type === 'SiteRewound' ? { type: 'SiteResumed' } : { type: 'SiteRewound', cause: 'restore' },
     ];
   const owner = streamOwner(stream);
-  if (owner === undefined || predecessor !== null) return [];
-  const known = traces.get(commit)?.firstEvent;
+  const known = traces.get(commit)?.events ?? [];
+  if (owner === undefined || predecessor !== null) return [...known];
   if (isChannelId(owner)) {
-    const created = known ?? { type: 'ChannelCreated', access: 'INVITATION', posting: 'MANAGERS' };
+    const created = known[0] ?? { type: 'ChannelCreated', access: 'INVITATION', posting: 'MANAGERS' };
     return 'access' in created && created.access === 'OPEN' ? [created] : [created, { type: 'AccountLocked' }];
   }
-  const legible = readRemains(remainsOf(commit)).handle as Handle | undefined;
+  if (known.length > 0) return [...known];
+  const remains = readRemains(remainsOf(commit));
+  // A stream that begins with a claim never becomes an account.
+  if (remains.types.some((type) => isClaimEvent(type as EventType))) return [];
+  const legible = remains.handle as AccountKey | undefined;
   const handle = legible && userIdOf(legible, namespace) === owner ? legible : standInHandle(stream);
-  return [known ?? { type: 'UserRegistered', handle, name: handle, passwordHash: noPassword }];
+  return [{ type: 'UserRegistered', handle, name: handle, passwordHash: noPassword }];
 }

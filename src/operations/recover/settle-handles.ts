@@ -1,0 +1,78 @@
+import type { DomainEvent } from '../../events/event-types.ts';
+import { customIdOf, nameIdOf, streamOwner, userStreamOf, type StreamName, type UserId } from '../../events/ids.ts';
+import { commandLineChanger } from '../../network/identity/handles/events.ts';
+import { handleSetBy } from '../../network/moderation/administration/logged-handles.ts';
+import { toGeneratedHandle, type Handle } from '../../platform/handle.ts';
+
+// A recovery can undo the rename or the deletion that freed a handle, and repeat the rename that took it. The account that has had the handle
+// for longest then keeps it, and any other gets a generated one.
+
+export interface SettledHandles {
+  /** To be appended after everything else. */
+  readonly events: readonly { readonly stream: StreamName; readonly event: DomainEvent }[];
+  readonly displaced: readonly { readonly former: Handle; readonly handle: Handle }[];
+}
+
+interface Renamed {
+  version: number;
+  keepsAddress: boolean;
+  /** Orders the accounts by when they got their handles. */
+  since: number;
+}
+
+/** Follows the handles of the recovered log. */
+export class RecoveredHandles {
+  readonly #handles = new Map<StreamName, Handle>();
+  readonly #renamed = new Map<StreamName, Renamed>();
+  /** By `nameIdOf`, for the names that a rename has touched. */
+  readonly #lastHolders = new Map<UserId, StreamName>();
+  readonly #deleted = new Set<StreamName>();
+  #changes = 0;
+
+  /** Takes each event of the recovered log, in order. */
+  apply(stream: StreamName, event: DomainEvent): void {
+    const handle = handleSetBy(event);
+    if (handle) this.#handles.set(stream, handle);
+    if (event.type === 'AccountDeleted') this.#deleted.add(stream);
+    if (event.type !== 'HandleChanged' && event.type !== 'HandleClaimsVoided') return;
+    const renamed = this.#renamed.getOrInsert(stream, { version: 0, keepsAddress: false, since: 0 });
+    renamed.version = event.version;
+    if (event.type === 'HandleClaimsVoided') return;
+    this.#lastHolders.set(event.nameId, stream);
+    if (handle) Object.assign(renamed, { keepsAddress: event.keepsAddress ?? false, since: (this.#changes += 1) });
+  }
+
+  handleOf(stream: StreamName): Handle | undefined {
+    return this.#handles.get(stream);
+  }
+
+  /** Returns the events after which each handle of a live account belongs to it alone, and leads to it. */
+  settle(namespace: string): SettledHandles {
+    const events: SettledHandles['events'][number][] = [];
+    const displaced: SettledHandles['displaced'][number][] = [];
+    const live = this.#lastHolders.size === 0 ? [] : [...this.#handles].filter(([stream]) => !this.#deleted.has(stream));
+    const stateOf = (stream: StreamName): Renamed => this.#renamed.get(stream) ?? { version: 0, keepsAddress: false, since: 0 };
+    for (const [handle, holders] of Map.groupBy(live, ([, each]) => each)) {
+      const nameId = nameIdOf(handle, namespace);
+      const [first, ...others] = holders.map(([stream]) => stream).toSorted((a, b) => stateOf(a).since - stateOf(b).since);
+      for (const stream of others) {
+        const { version } = stateOf(stream);
+        const generated = toGeneratedHandle(customIdOf(`recovered ${stream} ${version}`, namespace).replaceAll('-', ''));
+        const change = { handle: generated, nameId: nameIdOf(generated, namespace), former: handle, formerId: nameId };
+        events.push(
+          { stream: userStreamOf(change.nameId), event: { type: 'HandleClaimed', userId: streamOwner(stream)!, version, number: 1 } },
+          { stream, event: { type: 'HandleChanged', version: version + 1, ...change, keepsAddress: true, by: commandLineChanger } },
+        );
+        displaced.push({ former: handle, handle: generated });
+      }
+      if ((this.#lastHolders.get(nameId) ?? first) === first) continue;
+      const { version, keepsAddress } = stateOf(first!);
+      events.push({
+        stream: first!,
+        event: { type: 'HandleChanged', version: version + 1, handle, nameId, ...(keepsAddress && { keepsAddress }) },
+      });
+    }
+    for (const { stream, event } of events) this.apply(stream, event);
+    return { events, displaced };
+  }
+}
