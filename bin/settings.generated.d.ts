@@ -12,7 +12,7 @@ export interface StarlingSettings {
   readonly logLevel?: string | undefined;
   /** Name of this node in status output and on the operations dashboard (default: the host name). */
   readonly name?: string | undefined;
-  /** Comma-separated handles of operators, in addition to those from "starling setup" and "starling operator add". Operators can moderate, appoint moderators, change site settings and view the operations dashboard. Create these accounts with "starling user create". An account with an external id gets no role from this list. Use * for a public dashboard (default: none; --demo always uses *). */
+  /** Comma-separated handles of operators, in addition to those from "starling setup" and "starling operator add". Operators can moderate, appoint moderators, change site settings and view the operations dashboard. Create these accounts with "starling user create". A handle gives no role if its account has an external id, or if several accounts have had it. Use * for a public dashboard (default: none; --demo always uses *). */
   readonly operators?: string | readonly string[] | undefined;
   /** Comma-separated secret keys with which your product's server manages users, acts for them and reads events (default: none). */
   readonly serverKeys?: string | readonly string[] | undefined;
@@ -74,7 +74,7 @@ export interface StarlingSettings {
   readonly keepDays?: number | undefined;
   /** Hourly rate limits per account: on, off, or comma-separated NAME=LIMIT/NEW_ACCOUNT_LIMIT entries (see docs/building/rate-limits.md). If neither this nor publicUrl is set, clients on this machine are exempt (default posts=300/60,mentions=600/120,unanswered=30/10,follows=400/100,messages=1200/300,uploads=1200/120,profile=300/150,commands=3600/1200,new-days=3). */
   readonly rates?: string | readonly string[] | undefined;
-  /** Comma-separated handles of accounts that are suggested to new users. */
+  /** Comma-separated handles of accounts that are suggested to new users. A handle that several accounts have had is ignored. */
   readonly suggest?: string | readonly string[] | undefined;
   /** Memory for this node's in-memory timelines. Older entries are read from PostgreSQL, and 0 disables this cache. A million users with 50 follows each need 300 MB plus their posts (default: an eighth of the available memory but at most a third of each gateway's heap limit, of which posts use up to 128 MB per core). */
   readonly timelineMemory?: number | undefined;

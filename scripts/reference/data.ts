@@ -101,7 +101,8 @@ const erased = [
 ];
 
 const notErased = [
-  '- The username, so that nobody else can take it.',
+  '- The current and former usernames, so that nobody else can take them.',
+  '- Of a forgotten username: a hash, its mentions in posts with the account that they mean, and the name itself if the account signed up with it, unless it had a dot or had been used before.',
   '- The earlier text of a post that was edited or updated by a migration, until the post is deleted.',
   '- Ids. Those of some imported posts are hashes, so someone who has the original post could confirm that it was imported.',
   '- A hash of each external id that [a migration](../building/migration-rows.md#deleted-rows) has seen, so that a later pass does not bring the data back.',
