@@ -241,7 +241,7 @@ describe.skipIf(chromium === undefined)('the website behind a proxy with a path 
 
     await openFromMore(fritz, 'Settings');
     await fritz.getByRole('link', { name: 'Account and security' }).click();
-    await fritz.getByText('your username cannot be used again').waitFor();
+    await fritz.getByText('nobody can sign up with your current or former usernames').waitFor();
     await button('Log out').click();
     await fritz.getByRole('button', { name: 'Discard and log out' }).click();
     await fritz.getByRole('link', { name: 'Log in' }).waitFor();
