@@ -2,7 +2,7 @@ import type { EventType } from '../events/event-types.ts';
 import { emptyPublicEvent, type PublicEvent } from './model/declarations/public-event.ts';
 import { features } from './registry.ts';
 import { EventFeed, type FeedPorts } from './integration/event-feed/feed.ts';
-import { isClaimEvent } from './moderation/administration/logged-handles.ts';
+import { isClaimEvent } from './identity/handles/from-log.ts';
 
 /** Every event that other programs can read. */
 export const publicEvents: readonly PublicEvent[] = features.flatMap((feature) => feature.publicEvents ?? []);

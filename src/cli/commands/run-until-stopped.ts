@@ -141,7 +141,7 @@ async function offerSetup({ node, runOperation }: LocalNode, config: Config, sig
 /** Returns a hint for each configured operator who has no account yet. */
 async function missingOperators({ log, url }: Node, { operators }: Config): Promise<string[]> {
   if (operators === 'everybody' || url === undefined) return [];
-  const { readEveryHolder } = await import('../../network/moderation/administration/logged-handles.ts');
+  const { readEveryHolder } = await import('../../network/identity/handles/from-log.ts');
   const holders = await Promise.all(operators.map((handle) => readEveryHolder(log, handle))).catch(() => []);
   const missing = operators.filter((_, index) => holders[index]?.length === 0);
   return missing.map((handle) => `The operator "${handle}" has no account yet. Create it with: npx starling user create ${handle}`);

@@ -10,7 +10,7 @@ import type { NamedContext } from './names.ts';
 import { commandRequest } from '../sending/send-commands.ts';
 import { type FileUser, handleOf } from '../users.ts';
 import { type PersonOrigin, tableOrigin } from './origin.ts';
-import { isClaimEvent } from '../../network/moderation/administration/logged-handles.ts';
+import { isClaimEvent } from '../../network/identity/handles/from-log.ts';
 
 // The same username here and in a file does not make the same person. An existing account matches a person only if it has their origin, or if
 // the operator names it. An account from a table matches a table of other people too, but only until somebody uses it.

@@ -1,7 +1,7 @@
 import { nameIdOf, type UserId } from '../../events/ids.ts';
 import { readHolders } from '../../network/model/handle-holders.ts';
 import type { Holder } from '../../network/model/rows/user-row.ts';
-import { readEveryHolder } from '../../network/moderation/administration/logged-handles.ts';
+import { readEveryHolder } from '../../network/identity/handles/from-log.ts';
 import type { AccountKey, Handle } from '../../platform/handle.ts';
 import type { Queryable } from '../../projections/postgres/database.ts';
 import type { ImportContext } from '../context.ts';

@@ -2,7 +2,7 @@ import { UsageError } from '../../config/usage-error.ts';
 import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
 import { parseUserId, streamOwner, userStreamOf, type StreamName, type UserId } from '../../events/ids.ts';
 import { parseAccountInput } from '../../network/model/lookups.ts';
-import { readLoggedHolder } from '../../network/moderation/administration/logged-handles.ts';
+import { readLoggedHolder } from '../../network/identity/handles/from-log.ts';
 import { readCommits } from '../log-copy/read-commits.ts';
 
 /**

@@ -4,7 +4,7 @@ import { streamOwner, type StreamName, type UserId } from '../../events/ids.ts';
 import { noPassword } from '../../network/identity/accounts/login-methods.ts';
 import type { AccountKey } from '../../platform/handle.ts';
 import { isRemoteHandle } from '../../text/addresses.ts';
-import { handleSetBy } from '../../network/moderation/administration/logged-handles.ts';
+import { handleSetBy } from '../../network/identity/handles/from-log.ts';
 
 // Other servers know an account by its handle. Whoever registered the handle of an account that a recovery omits would inherit its approved
 // follows and its conversations there, so the recovered log keeps an empty account in its place.

@@ -6,7 +6,7 @@ import type { AnyEvent, Objectionable } from '../../network/model/declarations/u
 import { parseChannelId } from '../../network/model/values/channel.ts';
 import type { Handle } from '../../platform/handle.ts';
 import { isImported } from './imports.ts';
-import { readLoggedHolder } from '../../network/moderation/administration/logged-handles.ts';
+import { readLoggedHolder } from '../../network/identity/handles/from-log.ts';
 
 /** The author of a commit in someone else's stream: a member of staff, a channel's manager, an import or a migration. */
 export type Author = StreamName | 'import';

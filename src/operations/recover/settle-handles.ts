@@ -1,7 +1,7 @@
 import type { DomainEvent } from '../../events/event-types.ts';
 import { customIdOf, nameIdOf, streamOwner, userStreamOf, type StreamName, type UserId } from '../../events/ids.ts';
 import { commandLineChanger } from '../../network/identity/handles/events.ts';
-import { handleSetBy } from '../../network/moderation/administration/logged-handles.ts';
+import { handleSetBy } from '../../network/identity/handles/from-log.ts';
 import { toGeneratedHandle, type Handle } from '../../platform/handle.ts';
 
 // A recovery can undo the rename or the deletion that freed a handle, and repeat the rename that took it. The account that has had the handle

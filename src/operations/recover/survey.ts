@@ -22,7 +22,7 @@ import { objectsTo, type Objection } from './objection.ts';
 import { isChannelId } from '../../network/model/values/channel.ts';
 import { isMigrated } from '../../network/integration/migration/command-ids.ts';
 import { EndedAccess } from '../../network/integration/migration/recovery.ts';
-import { handleSetBy } from '../../network/moderation/administration/logged-handles.ts';
+import { handleSetBy } from '../../network/identity/handles/from-log.ts';
 import { RecoveredHandles, type SettledHandles } from './settle-handles.ts';
 
 /** Describes a log on both sides of the recovery point. */

@@ -1,6 +1,6 @@
 import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
 import { streamOwner } from '../../events/ids.ts';
-import { isClaimEvent } from '../../network/moderation/administration/logged-handles.ts';
+import { isClaimEvent } from '../../network/identity/handles/from-log.ts';
 
 /** The commit in which the first user registered. */
 export async function findFirstRegistration(log: EventLog): Promise<RecordedCommit | undefined> {

@@ -8,7 +8,7 @@ import { createSorter, type Group, type SortContext } from '../sort/sorter.ts';
 import { findSystemStream } from '../../network/system-streams.ts';
 import { isChannelId } from '../../network/model/values/channel.ts';
 import { isLostEvent, isStandInHandle } from '../log-repair/give-up/placeholders.ts';
-import { isClaimEvent } from '../../network/moderation/administration/logged-handles.ts';
+import { isClaimEvent } from '../../network/identity/handles/from-log.ts';
 
 // Events are checked in two passes. The first groups them by user, and tracks less state than an actor does. Checks that involve other
 // users are forwarded to the second pass, which groups by entity: a post, message, report or account.

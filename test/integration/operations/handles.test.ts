@@ -8,7 +8,7 @@ import {
   screenOperators,
 } from '../../../src/network/identity/external-users/operators.ts';
 import { readUserId } from '../../../src/network/model/lookups.ts';
-import { readLoggedHolder } from '../../../src/network/moderation/administration/logged-handles.ts';
+import { readLoggedHolder } from '../../../src/network/identity/handles/from-log.ts';
 import { asLog, commitsOf } from '../../../src/operations/log-repair/commits.ts';
 import { findReadModels } from '../../../src/operations/log-repair/read-models.ts';
 import { verifySystem } from '../../../src/operations/verify/verify-system.ts';

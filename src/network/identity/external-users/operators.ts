@@ -3,7 +3,7 @@ import { nameIdOf, type UserId } from '../../../events/ids.ts';
 import type { Operators } from '../../../gateway/operators.ts';
 import type { Clock } from '../../../platform/clock.ts';
 import type { Handle } from '../../../platform/handle.ts';
-import { readEveryHolder, type LoggedAccount } from '../../moderation/administration/logged-handles.ts';
+import { readEveryHolder, type LoggedAccount } from '../handles/from-log.ts';
 import { appointments } from '../roles/appointments.ts';
 
 // A handle in `--operators` means the only account that has ever had it, so the role follows a rename and never passes to the next holder.

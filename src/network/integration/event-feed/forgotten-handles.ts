@@ -3,7 +3,7 @@ import type { DomainEvent } from '../../../events/event-types.ts';
 import { nameIdOf, streamOwner, userStreamOf, type UserId } from '../../../events/ids.ts';
 import type { Handle } from '../../../platform/handle.ts';
 import { normalizeHandle } from '../../../text/handles.ts';
-import { readLoggedAccount, type LoggedAccount } from '../../moderation/administration/logged-handles.ts';
+import { readLoggedAccount, type LoggedAccount } from '../../identity/handles/from-log.ts';
 import { findForgetters, type LookupPorts } from './lookups.ts';
 import { readStreamAfter } from './user-commits.ts';
 

@@ -1,4 +1,3 @@
-import { NIL } from 'uuid';
 import type { Handle } from '../../../platform/handle.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { PostId } from '../../model/values/post-id.ts';
@@ -49,7 +48,7 @@ export async function readAccounts(
     text: `select id, handle, name, created_at::float8 as "createdAt", post_count::float8 as posts,
       follower_count::float8 as followers, following_count::float8 as following, state is not null as suspended
       ${matching} and ($2::text is null or ${afterCursor}) order by ${newest ? 'users.place desc' : 'handle'} limit $3`,
-    values: [prefix, newest ? after && (afterId ?? NIL) : after, count],
+    values: [prefix, newest ? afterId : after, count],
   });
   const countInactive = (states: string) =>
     `(select count(*) from ${live}.absences join ${live}.users on id = user_id where ${startsWith('$1::text')} and ${states})`;

@@ -1,6 +1,6 @@
 import type { EventLog } from '../../../events/event-log.ts';
 import { streamOwner, type StreamName } from '../../../events/ids.ts';
-import { handleSetBy } from '../../../network/moderation/administration/logged-handles.ts';
+import { handleSetBy } from '../../../network/identity/handles/from-log.ts';
 
 interface Owner {
   name: string;

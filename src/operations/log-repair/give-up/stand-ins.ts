@@ -3,7 +3,7 @@ import type { DomainEvent, EventType } from '../../../events/event-types.ts';
 import { rewindsStream, streamOwner, userIdOf } from '../../../events/ids.ts';
 import { noPassword } from '../../../network/identity/accounts/login-methods.ts';
 import { isChannelId } from '../../../network/model/values/channel.ts';
-import { isClaimEvent } from '../../../network/moderation/administration/logged-handles.ts';
+import { isClaimEvent } from '../../../network/identity/handles/from-log.ts';
 import type { AccountKey } from '../../../platform/handle.ts';
 import type { Commits } from '../commits.ts';
 import type { DamagedLog } from '../damaged-log.ts';

@@ -1,5 +1,5 @@
 import type { Command } from '../../../../actors/decider.ts';
-import type { UserId } from '../../../../events/ids.ts';
+import { nameIdOf, type UserId } from '../../../../events/ids.ts';
 import type { Handle } from '../../../../platform/handle.ts';
 import { clearLockouts } from '../../../../gateway/sessions/operator-locks.ts';
 import { hashPassword } from '../../../../gateway/sessions/passwords.ts';
@@ -43,7 +43,8 @@ export type AccountResult = Result<{ readonly userId: UserId; readonly changed: 
 export async function listAccounts(caller: CommandLine, filter: Omit<AccountFilter, 'afterId'>): Promise<AccountPage> {
   await caller.waitForLogTail();
   const prefix = filter.prefix.replace(/^@/, '').toLowerCase();
-  const afterId = (filter.after && (await readUserId(filter.after, caller.services))) ?? null;
+  const { after } = filter;
+  const afterId = after && ((await readUserId(after, caller.services)) ?? nameIdOf(after, caller.services.namespace));
   const { accounts, total } = await readAccounts(caller.services.database, { ...filter, prefix, afterId, count: filter.count + 1 });
   const users = accounts.slice(0, filter.count);
   return { users, total, next: accounts.length > users.length ? users.at(-1)!.handle : null };
