@@ -27,7 +27,7 @@ const idOf = async (user: UserClient): Promise<string> => (await user.ask('{ vie
 const give = async (handle: string, user: UserClient) =>
   change(ada, 'changeHandle', `user: "${await idOf(user)}", handle: "${handle}", takeOver: true`);
 
-const fetchActor = async (uri: string): Promise<Json> => (await bob.get(uri)).json() as Promise<Json>;
+const fetchActor = async (uri: string): Promise<Json> => (await (await bob.get(uri)).json()) as Json;
 const lastReceived = (type: string): Json => peer.received.findLast((activity) => activity['type'] === type)!;
 
 /** The name in the subject and the actor's URI, or the status. */
