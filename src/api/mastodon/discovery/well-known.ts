@@ -8,11 +8,12 @@ import { activityMediaType } from '../../../network/federation/protocol/document
 import { serverActorUri } from '../../../network/federation/protocol/local-uris.ts';
 import { isSiteFederating } from '../../../network/instance/members-only/federating.ts';
 import { isLocalOnly } from '../../../network/identity/privacy/reach.ts';
-import { findSuspendedUser, getUserByKey, idOfKey } from '../../../network/federation/server/local-users.ts';
+import { findSuspendedUser, idOfKey } from '../../../network/federation/server/local-users.ts';
 import { keyOf } from '../../../network/model/rows/user-row.ts';
 import { findAddressOwner, readAddressedAccount, type AddressedAccount } from '../../../network/federation/server/address-names.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { accountUri } from '../entities/account.ts';
+import { getUserByKey } from '../../../network/identity/handles/service/by-key.ts';
 
 /** Server and account discovery: NodeInfo, host-meta and WebFinger. */
 export const wellKnownRoutes = [

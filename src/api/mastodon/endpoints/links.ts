@@ -3,7 +3,7 @@ import { getPost } from '../../../network/content/posts/service/read.ts';
 import { profileUrl } from '../../../network/model/rows/user-row.ts';
 import { route } from '../route.ts';
 import { orNotFound } from '../transport/errors.ts';
-import { getUserByKey } from '../../../network/federation/server/local-users.ts';
+import { getUserByKey } from '../../../network/identity/handles/service/by-key.ts';
 
 /** Placeholder PNGs: a silhouette avatar and a plain gray header. */
 const missing = {

@@ -4,11 +4,9 @@ import { loadOrWait } from '../../model/read-your-writes.ts';
 import { keyOf, type UserRow } from '../../model/rows/user-row.ts';
 import { actorUri, parseActorUri } from '../protocol/local-uris.ts';
 import { contextFor, type FederatingServices } from './services.ts';
-import type { NetworkServices, Context } from '../../model/context.ts';
+import type { NetworkServices } from '../../model/context.ts';
 import { findSuspended, type SuspendedAccount } from '../../graph/relationships/suspended.ts';
 import { readAddressedAccount } from './address-names.ts';
-import { getUser } from '../../identity/accounts/service/profile.ts';
-import { findHeldName } from '../../identity/handles/queries.ts';
 import type { AccountKey } from '../../../platform/handle.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/sql/live-schema.ts';
@@ -43,13 +41,6 @@ export async function findSuspendedUser(services: NetworkServices, key: string):
 export async function wasDeletedUser(services: NetworkServices, key: string): Promise<boolean> {
   const id = idOfKey(services, key);
   return id !== undefined && (await readAddressedAccount(services, id))?.isDeleted === true;
-}
-
-/** The active user to whom `/users/KEY` leads a person. A forgotten key leads to nobody, although other servers can still fetch its actor. */
-export async function getUserByKey(context: Context, key: string): Promise<UserRow | null> {
-  const id = idOfKey(context.services, key);
-  const user = id ? await getUser(context, { handle: id }) : null;
-  return user?.key && (await findHeldName(context.services.database, user.id, user.id))?.isForgotten ? null : user;
 }
 
 export function findFederatedUserByUri(services: FederatingServices, uri: string | undefined): Promise<UserRow | undefined> {

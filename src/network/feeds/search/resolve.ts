@@ -4,6 +4,7 @@ import { getPost, getPostByUrl } from '../../content/posts/service/read.ts';
 import { getUser } from '../../identity/accounts/service/profile.ts';
 import type { Context } from '../../model/context.ts';
 import type { Resolved } from '../../model/ports/fediverse.ts';
+import { getUserByKey } from '../../identity/handles/service/by-key.ts';
 
 /**
  * Finds the user or post that an address or a URL names. Other servers are contacted only for a logged-in viewer.
@@ -29,8 +30,8 @@ export async function findKnownReference(context: Context, text: string): Promis
   const findUser = async (handle: string): Promise<Resolved> => ({ user: (await getUser(context, { handle })) ?? undefined });
   if (!text.startsWith(`${publicUrl}/`)) return findUser(text);
   const path = text.slice(publicUrl.length).split(/[?#]/, 1)[0]!.replace(/\/$/, '');
-  const [, handle] = /^\/(?:@|users\/)([^/]+)$/.exec(path) ?? [];
-  if (handle) return findUser(unescape(handle));
+  const [, prefix, name] = /^\/(@|users\/)([^/]+)$/.exec(path) ?? [];
+  if (name) return prefix === '@' ? findUser(unescape(name)) : { user: (await getUserByKey(context, name)) ?? undefined };
   const [, id] = /^\/objects\/(.+)/.exec(path) ?? [];
   return { post: (await (id ? getPost(context, { id }) : getPostByUrl(context, { url: path }))) ?? undefined };
 }

@@ -33,7 +33,7 @@ export async function screenOperators(operators: Operators, { log, clock }: Port
   }
   async function attempt(): Promise<void> {
     await screen().catch(() => undefined);
-    if (pending.length > 0) clock.sleep(retryMs, signal).then(attempt, () => undefined);
+    if (pending.length > 0 && !signal.aborted) void clock.sleep(retryMs, signal).then(attempt);
   }
   operators.setEligible(undefined);
   await attempt();

@@ -8,7 +8,7 @@ import { signUp, userClient, type UserClient } from '../../../support/user-clien
 import { createCustomer, lookUp, rename, renameAsProduct, trySignUp } from './site.ts';
 import { eventually } from '../../../support/wait-for.ts';
 
-const { site, decide } = useModeratedSite({ serverKeys: serverKey, secondGateway: true });
+const { site, join, decide } = useModeratedSite({ serverKeys: serverKey, secondGateway: true });
 const url = () => site.system.urls[0];
 
 async function idOf({ ask }: Pick<UserClient, 'ask'>): Promise<string> {
@@ -103,6 +103,7 @@ test('a mention keeps its person and its readers after the name has passed to so
   }
   expect((await gus.ask(`{ postByUrl(url: "${own.url}") { author { handle } } }`)).postByUrl.author.handle).toBe('faye');
   expect(await logIn('fay')).toBe(await idOf(heir));
+  expect((await gus.ask(`{ resolve(text: "${url()}/users/fay") { user { handle } } }`)).resolve.user.handle).toBe('faye');
 });
 
 test('a name in an old post does not become a mention of whoever takes it later', async () => {
@@ -189,7 +190,7 @@ test('a repeated command does not undo a later change', async () => {
 });
 
 test('a suspended member keeps their names, and an operator can rename them', async () => {
-  const [rude, other] = await signUp(url(), 'rude', 'other');
+  const [rude, other] = [await join('rude'), await join('other')];
   await decide(site.mod, rude, 'SUSPEND');
   expect(await rename(url(), other.token, 'rude')).toBe('handle-taken');
   await rename(url(), site.root.token, 'polite', { user: 'rude' });

@@ -1,12 +1,10 @@
-import { gql, gqlResponse } from '../../../support/graphql-client.ts';
+import { gql, gqlResponse, type AnyData, type GraphqlResponse } from '../../../support/graphql-client.ts';
 import { ensureUser, gqlAs } from '../../../support/server-api.ts';
 
 const changeDocument = 'mutation ($input: ChangeHandleInput!) { it: changeHandle(input: $input) { user { handle } userErrors { code } } }';
 
-type Response = Awaited<ReturnType<typeof gqlResponse>>;
-
 /** The new handle, or the code of the error. */
-const outcomeOf = ({ data, errors }: Response): string =>
+const outcomeOf = ({ data, errors }: GraphqlResponse<AnyData>): string =>
   (errors[0]?.extensions?.code as string | undefined) ?? data.it.userErrors[0]?.code ?? `@${data.it.user?.handle}`;
 
 export async function rename(url: string, token: string | undefined, handle: string, more: object = {}): Promise<string> {
