@@ -35,6 +35,7 @@ const kindMessages = {
   ROLE_TAKEN: 'moderationLog.roleRevoked',
   RESET_LINK: 'moderationLog.resetLink',
   PASSWORD_SET: 'moderationLog.passwordSet',
+  HANDLE_CHANGED: 'moderationLog.handleChanged',
   ACCOUNT_DELETED: 'moderationLog.accountDeleted',
   REPORT_CLOSED: 'moderationLog.reportClosed',
   TREND_REMOVED: 'trends.removed',

@@ -150,7 +150,7 @@ describe.skipIf((await findBrowser()) === undefined)('changing a username on a p
     await window.locator('main').getByRole('button', { name: /^More/ }).first().click();
     await window.getByRole('menuitem', { name: 'Edit' }).click();
     const text = window.getByRole('dialog').locator('textarea');
-    expect(await text.inputValue()).toBe('Thanks, @grey.heron');
+    expect(await text.inputValue()).toBe('Thanks, @heron');
     await text.press('End');
     await text.pressSequentially(' and @grey.h');
     await window.getByRole('option', { name: /@grey\.heron/ }).click();

@@ -1,33 +1,15 @@
-import { storedSignal } from '../../base/storage.ts';
 import { drafts } from './drafts.ts';
-import { discardAllDrafts, hasUnsentDrafts, pendingPosts } from './outbox.ts';
+import { pendingPosts } from './outbox.ts';
 import { lastViewer } from './viewer.ts';
 
-// Drafts are stored under their author's id. This module serves the two cases in which only a handle is known.
-
-/** The last known handle of each user who may have drafts in this browser, by id. */
-const handles = storedSignal<Readonly<Record<string, string>>>('draft authors', {});
-
-/** For a suspended user, whose id the server does not state. */
-export function discardDraftsOfHandle(handle: string): void {
-  for (const [id, known] of Object.entries(handles.peek())) if (known === handle) discardAllDrafts(id);
-  forgetIdleAuthors();
-}
-
-function forgetIdleAuthors(): void {
-  const entries = Object.entries(handles.peek());
-  const kept = entries.filter(([id]) => id === lastViewer.peek()?.id || hasUnsentDrafts(id));
-  if (kept.length < entries.length) handles.value = Object.fromEntries(kept);
-}
-
+// Drafts are stored under their author's id. Up to 0.6.0, the website stored them under the handle.
 lastViewer.subscribe((user) => {
-  // Logging out discards the drafts after it has cleared the viewer.
-  if (!user) return void setTimeout(forgetIdleAuthors);
+  if (!user) return;
   const { id, handle } = user;
-  if (handles.peek()[id] === handle) return;
-  handles.value = { ...handles.peek(), [id]: handle };
-  // Earlier versions stored the author's handle instead of their id.
-  pendingPosts.value = pendingPosts.peek().map((pending) => (pending.author === handle ? { ...pending, author: id } : pending));
-  const withId = (key: string) => (key.startsWith(`${handle} `) ? id + key.slice(handle.length) : key);
-  drafts.value = Object.fromEntries(Object.entries(drafts.peek()).map(([key, draft]) => [withId(key), draft]));
+  if (pendingPosts.peek().some(({ author }) => author === handle))
+    pendingPosts.value = pendingPosts.peek().map((pending) => (pending.author === handle ? { ...pending, author: id } : pending));
+  const isOld = (key: string) => key.startsWith(`${handle} `);
+  const entries = Object.entries(drafts.peek());
+  if (entries.some(([key]) => isOld(key)))
+    drafts.value = Object.fromEntries(entries.map(([key, draft]) => [isOld(key) ? id + key.slice(handle.length) : key, draft]));
 });

@@ -1716,6 +1716,7 @@ export interface ObjectTypes {
     readonly handleChanges: ReadonlyArray<Source<'HandleChange'>>;
     readonly header?: Source<'EvidencePicture'> | null;
     readonly history: ReadonlyArray<Source<'RecordEntry'>>;
+    readonly id: string;
     readonly invitedBy?: string | null;
     readonly lastDecision?: string | null;
     readonly limited: boolean;
@@ -2334,6 +2335,7 @@ export interface ObjectTypes {
     readonly profiles: ReadonlyArray<Source<'ReportedProfile'>>;
     readonly rule: string;
     readonly until?: number | null;
+    readonly userId?: string | null;
     readonly words: string;
   };
   RecordPayload: {
@@ -2526,6 +2528,7 @@ export interface ObjectTypes {
   Standing: {
     readonly handle: string;
     readonly history: ReadonlyArray<Source<'RecordEntry'>>;
+    readonly id: string;
     readonly limited: boolean;
     readonly reports: ReadonlyArray<Source<'OwnReport'>>;
     readonly suspended: boolean;

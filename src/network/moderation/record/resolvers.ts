@@ -13,6 +13,7 @@ declare module '../../model/graphql/sources.ts' {
 
 export const resolvers = {
   RecordEntry: {
+    userId: ({ userId }) => (isChannelId(userId) ? null : userId),
     post: (entry, _, context) => findRecordEvidence(context, entry),
     profiles: (entry, _, context) => listRecordProfiles(context, entry),
     measures: ({ userId, measures }) => (isChannelId(userId) ? [] : (measures as Measure[])),

@@ -25,7 +25,6 @@ import '../posts/composer/composer.css';
 import { MentionedOutsiders } from '../channels/mentions/outsiders.tsx';
 import './edits.css';
 import { ExistingImages, finishUpload } from './attachments.tsx';
-import { withCurrentHandles } from '../../model/current-handles.ts';
 
 const languageNames = new Intl.DisplayNames(locale, { type: 'language' });
 
@@ -34,20 +33,18 @@ export function EditDialog(props: PostDialogProps) {
   if (!post) return null;
   return (
     <Dialog title={t('edits.title')} onClose={props.onClose}>
-      <Editor saved={post} onSaved={props.onClose} />
+      <Editor post={post} onSaved={props.onClose} />
     </Dialog>
   );
 }
 
-function Editor({ saved, onSaved }: { readonly saved: Editable; readonly onSaved: () => void }) {
-  // A handle in the saved text may be someone else's by now.
-  const post = { ...saved, text: withCurrentHandles(saved) };
+function Editor({ post, onSaved }: { readonly post: Editable; readonly onSaved: () => void }) {
   const [edited, setEdited] = useState(post);
   const [attachError, setAttachError] = useState<string>();
   const counter = useId();
   const { id, text, contentWarning, language, media, poll } = edited;
   const { quote, channel } = cachedPost(id).value ?? {};
-  const lastSeen = useRef(saved);
+  const lastSeen = useRef(post);
   // New images are uploaded through a temporary draft.
   const draftKey = `edit ${id}`;
   const { pictures = [] } = draftOf(draftKey);

@@ -1,7 +1,6 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
 import { mediaFragment, postContentFragment, type PostContent } from '../../model/fragments.generated.ts';
-import { mentionsFragment, type Mentions } from '../../model/mentions.generated.ts';
 import { type UserError, userErrorFragment } from '../../model/operations.generated.ts';
 
 export type EditPostInput = {
@@ -29,8 +28,9 @@ export type MediaInput = {
 export type PollEditInput = { readonly options?: ReadonlyArray<string> | null; readonly seconds?: number | null };
 
 export type PostToEditQuery = {
-  readonly post: Mentions & {
+  readonly post: {
     readonly id: string;
+    readonly text: string;
     readonly contentWarning: string | null;
     readonly language: string | null;
     readonly media: ReadonlyArray<{ readonly id: string; readonly previewUrl: string; readonly description: string | null }>;
@@ -42,7 +42,7 @@ export type PostToEditQuery = {
   } | null;
 };
 export const postToEditQuery = (
-  "query($id:ID!){post(id:$id){id ...Mentions contentWarning language media{id previewUrl description}poll{options{text}ended endsAt}}}" + mentionsFragment
+  "query($id:ID!){post(id:$id){id text contentWarning language media{id previewUrl description}poll{options{text}ended endsAt}}}"
 ) as Operation<PostToEditQuery, { readonly id: string }>;
 
 export type PostVersionsQuery = {

@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'preact/hooks';
+import { headlineOf } from '../../../../src/i18n/moderation.ts';
 import { siteUrl } from '../../../base/urls.ts';
 import { execute } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
@@ -7,7 +8,6 @@ import { Time } from '../../../ui/time.tsx';
 import { cardLinkProps } from '../../navigation/router.ts';
 import { unreadNotices } from '../../model/unread.ts';
 import { unreadNoticesQuery, type UnreadNoticesQuery } from './operations.generated.ts';
-import { entryHeadline } from '../record/headline.ts';
 
 type Notice = UnreadNoticesQuery['standing']['unread'][number];
 
@@ -37,7 +37,7 @@ export function ModerationNotices() {
               </p>
               <p>
                 <a href={siteUrl('/standing')}>
-                  <b>{entryHeadline(notice)}</b>
+                  <b>{headlineOf(notice, t)}</b>
                 </a>
                 {notice.channel?.name && (
                   <>

@@ -25,7 +25,7 @@ export type ReportOutcome = 'ACTED' | 'CLOSED' | 'DISMISSED' | 'OPEN' | 'REVERSE
 
 export type AccountStatusQuery = {
   readonly standing: {
-    readonly handle: string;
+    readonly id: string;
     readonly limited: boolean;
     readonly suspended: boolean;
     readonly history: ReadonlyArray<Entry>;
@@ -40,7 +40,7 @@ export type AccountStatusQuery = {
   };
 };
 export const accountStatusQuery = (
-  "query($pass:String){standing(pass:$pass){handle limited suspended history{...Entry}reports{id at handle reason outcome channel{name}}}}" + entryFragment + evidenceFragment + removalFragment
+  "query($pass:String){standing(pass:$pass){id limited suspended history{...Entry}reports{id at handle reason outcome channel{name}}}}" + entryFragment + evidenceFragment + removalFragment
 ) as Operation<AccountStatusQuery, { readonly pass?: string | null }>;
 
 export type UnreadNoticesQuery = {

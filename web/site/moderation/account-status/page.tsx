@@ -8,7 +8,7 @@ import { Form, type FormValues } from '../../../ui/form.tsx';
 import { fullTime, Time } from '../../../ui/time.tsx';
 import { showToast } from '../../../ui/toast.tsx';
 import { mutate } from '../../model/mutate.ts';
-import { discardDraftsOfHandle } from '../../model/draft-authors.ts';
+import { discardAllDrafts } from '../../model/outbox.ts';
 import { forgetViewer } from '../../model/viewer.ts';
 import { PageHeader } from '../../components/page-header.tsx';
 import { navigate } from '../../navigation/router.ts';
@@ -45,7 +45,7 @@ export function AccountStatusPage() {
 }
 
 function AccountStatus({ standing, reload }: { readonly standing: AccountStatusQuery['standing']; readonly reload: Reload }) {
-  const { handle, limited, suspended, history, reports } = standing;
+  const { id, limited, suspended, history, reports } = standing;
   useEffect(() => {
     if (!suspended)
       execute(markNoticesReadMutation).then(
@@ -85,7 +85,7 @@ function AccountStatus({ standing, reload }: { readonly standing: AccountStatusQ
           <PlainText text={report.reason} />
         </article>
       ))}
-      {suspended && <SuspendedActions handle={handle} />}
+      {suspended && <SuspendedActions id={id} />}
     </div>
   );
 }
@@ -126,11 +126,11 @@ function AppealButton({ decisionId, channelId, reload }: AppealProps) {
   );
 }
 
-function SuspendedActions({ handle }: { readonly handle: string }) {
+function SuspendedActions({ id }: { readonly id: string }) {
   const [isConfirming, setConfirming] = useState(false);
   const deleteAccount = async () => {
     await mutate(deleteSuspendedAccountMutation, { pass: suspensionPass.peek() ?? '' });
-    discardDraftsOfHandle(handle);
+    discardAllDrafts(id);
     navigate('/', { replace: true });
     showToast(t('deleteAccount.done'));
   };

@@ -17,7 +17,7 @@ interface AccountActionsProps {
   readonly person: ModeratedUser;
   readonly isOperator: boolean;
   readonly reload: Reload;
-  readonly onRenamed: (handle: string) => void;
+  readonly onRenamed: () => void;
 }
 
 export function AccountActions({ userId, person, isOperator, reload, onRenamed }: AccountActionsProps) {

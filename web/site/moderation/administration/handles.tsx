@@ -39,10 +39,10 @@ function sourceOf({ madeBy, operator }: HandleChange) {
 }
 
 interface RenameDialogProps {
-  /** The member's id or handle. */
+  /** The member's id. */
   readonly user: string;
   readonly current: string;
-  readonly onRenamed: (handle: string) => void;
+  readonly onRenamed: () => void;
   readonly onClose: () => void;
 }
 
@@ -61,7 +61,8 @@ export function RenameDialog({ user, current, onRenamed, onClose }: RenameDialog
     }
     onClose();
     showToast(t('handles.changed', { name: isolatedHandle(handle) }));
-    onRenamed(handle);
+    onClose();
+    onRenamed();
   };
   return (
     <Dialog title={t('handles.change')} onClose={onClose}>

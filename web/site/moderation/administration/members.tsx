@@ -46,10 +46,10 @@ function Results({ text, state, role, days, invitedBy }: Filters) {
     <PagedList
       label={t('directory.title')}
       list={list}
-      keyOf={({ handle }) => handle}
+      keyOf={({ id }) => id}
       renderItem={(person) => (
-        <article key={person.handle} class="member-result">
-          <a class="card mod-card" href={siteUrl(isViewer(person.handle) ? '/standing' : casePath(person.handle))}>
+        <article key={person.id} class="member-result">
+          <a class="card mod-card" href={siteUrl(isViewer(person.handle) ? '/standing' : casePath(person.id))}>
             <UserSummary person={person} />
             <p class="mod-meta">
               <AccountOrigin person={person} />

@@ -36,10 +36,10 @@ export function CasePage({ handle, postId }: CaseTarget) {
     <>
       <PageHeader title={t('moderation.title')} hasBack />
       <Query query={caseQuery} forbidden={t('moderation.forbidden')} variables={{ handle, postId }}>
-        {({ viewerRole, about, user, moderation: { case: found } }, reload) => {
+        {({ viewerRole, about, moderation: { case: found } }, reload) => {
           if (found === null) return <Empty title={missing} />;
-          // Actions name the user by id, because the handle can pass to another account. A suspended user has no `User`.
-          const userId = user?.id ?? handle;
+          // Actions name the user by id, because the handle can pass to another account.
+          const userId = found.person.id;
           return (
             <div class="mod-page">
               <Reported {...found} reload={reload} />
@@ -62,7 +62,7 @@ export function CasePage({ handle, postId }: CaseTarget) {
                   person={found.person}
                   isOperator={viewerRole === 'OPERATOR'}
                   reload={reload}
-                  onRenamed={(renamed) => navigate(casePath(user?.id ?? renamed, postId ?? undefined), { replace: true })}
+                  onRenamed={() => (handle === userId ? void reload() : navigate(casePath(userId, postId ?? undefined), { replace: true }))}
                 />
               )}
             </div>

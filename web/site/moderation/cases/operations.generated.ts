@@ -73,11 +73,10 @@ export const queueQuery = (
 export type CaseQuery = {
   readonly viewerRole: Role | null;
   readonly about: { readonly rules: ReadonlyArray<string> };
-  readonly user: { readonly id: string } | null;
   readonly moderation: { readonly case: Case | null };
 };
 export const caseQuery = (
-  "query($handle:String!$postId:ID){viewerRole about{rules}user(handle:$handle){id}moderation{case(handle:$handle postId:$postId){...Case}}}" + caseFragment + moderatedUserFragment + entryFragment + handleChangeFragment + evidenceFragment + appealFragment + reportedProfileFragment + removalFragment
+  "query($handle:String!$postId:ID){viewerRole about{rules}moderation{case(handle:$handle postId:$postId){...Case}}}" + caseFragment + moderatedUserFragment + entryFragment + handleChangeFragment + evidenceFragment + appealFragment + reportedProfileFragment + removalFragment
 ) as Operation<CaseQuery, { readonly handle: string; readonly postId?: string | null }>;
 
 export type LookAtCaseMutation = { readonly lookAtCase: ReadonlyArray<string> };

@@ -33,7 +33,7 @@ function Lists({ moderation: queued, applications, reload }: QueueQuery & { read
   return (
     <>
       {cases.map((each) => (
-        <CaseCard key={each.post?.postId ?? each.person.handle} {...each} />
+        <CaseCard key={each.post?.postId ?? each.person.id} {...each} />
       ))}
       {channelCases.map((each) => (
         <ChannelCaseCard key={each.id} {...each} />
@@ -52,7 +52,7 @@ function Lists({ moderation: queued, applications, reload }: QueueQuery & { read
 function CaseCard({ person, post, reports }: QueuedCase) {
   const [first] = reports;
   return (
-    <a class="card mod-card" href={siteUrl(casePath(person.handle, post?.postId))}>
+    <a class="card mod-card" href={siteUrl(casePath(person.id, post?.postId))}>
       <UserSummary person={person} />
       {post && (
         <div class="mod-quote">

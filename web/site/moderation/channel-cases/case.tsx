@@ -88,7 +88,7 @@ function Accounts({ title, people, renderAfter }: AccountsProps) {
       {people.length > 0 && <h2>{title}</h2>}
       {people.map((person) => (
         <div key={person.handle} class="mod-row mod-account">
-          <a href={siteUrl(casePath(person.handle))}>
+          <a href={siteUrl(casePath(person.id))}>
             <UserSummary person={person} />
           </a>
           {renderAfter?.(person)}

@@ -16,17 +16,17 @@ import { ProfileEvidence } from '../evidence/profile.tsx';
 
 export function AppealCard({ appeal, reload }: { readonly appeal: Appeal; readonly reload: Reload }) {
   const [granted, setGranted] = useState<boolean>();
-  const { handle, decisionId, measures, channel, post } = appeal.decision;
+  const { handle, userId, decisionId, measures, channel, post } = appeal.decision;
   const decide = async ({ words }: FormValues) => {
     if (decisionId === null || granted === undefined) return;
     try {
-      await mutate(answerAppealMutation, { ...(channel ? { channelId: channel.id } : { handle }), decisionId, granted, words });
+      await mutate(answerAppealMutation, { ...(channel ? { channelId: channel.id } : { handle: userId }), decisionId, granted, words });
       showToast(granted ? t('appeals.approved') : t('appeals.rejected'));
     } catch (error) {
       if ((error as ApiError).code !== 'already-decided') throw error;
       showToast((error as ApiError).message, {
         text: t('moderation.history'),
-        href: siteUrl(channel ? channelCasePath(channel.id) : casePath(handle)),
+        href: siteUrl(channel ? channelCasePath(channel.id) : casePath(userId!)),
       });
     }
     setGranted(undefined);

@@ -40,6 +40,7 @@ export type Evidence = {
 export const evidenceFragment = "fragment Evidence on Evidence{postId isMessage isQuote url handle createdAt text contentWarning data deleted erased channel{id name access}removed{...Removal}pictures{url description playback{url}}linkPreview{url title description siteName}edits{text contentWarning data createdAt}}";
 
 export type ModeratedUser = {
+  readonly id: string;
   readonly handle: string;
   readonly name: string;
   readonly createdAt: string;
@@ -50,7 +51,7 @@ export type ModeratedUser = {
   readonly deleted: boolean;
   readonly avatar: { readonly url: string } | null;
 };
-export const moderatedUserFragment = "fragment ModeratedUser on ModeratedPerson{handle name createdAt invitedBy role limited suspended deleted avatar{url}}";
+export const moderatedUserFragment = "fragment ModeratedUser on ModeratedPerson{id handle name createdAt invitedBy role limited suspended deleted avatar{url}}";
 
 export type ReportedProfile = {
   readonly name: string;

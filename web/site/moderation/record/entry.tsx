@@ -1,4 +1,5 @@
 import type { ComponentChildren } from 'preact';
+import { headlineOf } from '../../../../src/i18n/moderation.ts';
 import { siteUrl } from '../../../base/urls.ts';
 import { rich, t } from '../../../base/texts.ts';
 import { fullTime, Time } from '../../../ui/time.tsx';
@@ -8,7 +9,6 @@ import { ChannelName, Handle, PlainText } from '../evidence/text.tsx';
 import { PostEvidence } from '../evidence/evidence.tsx';
 import type { Entry } from './operations.generated.ts';
 import { RemovalActions } from '../../content/removals/actions.tsx';
-import { entryHeadline } from './headline.ts';
 
 interface EntryProps {
   readonly entry: Entry;
@@ -28,7 +28,7 @@ export function RecordEntry({ entry, where, children }: EntryProps) {
   return (
     <article class="card mod-card">
       <header>
-        <b>{entryHeadline(entry)}</b>
+        <b>{headlineOf(entry, t)}</b>
         <p class="mod-meta">
           {channel && where !== 'case' && (
             <a href={siteUrl(where === 'record' ? channelCasePath(channel.id) : `/channels/${channel.id}`)}>
@@ -36,7 +36,7 @@ export function RecordEntry({ entry, where, children }: EntryProps) {
             </a>
           )}
           {where === 'record' && !channel && handle !== by && (
-            <a href={siteUrl(isViewer(handle) ? '/standing' : casePath(handle))}>
+            <a href={siteUrl(isViewer(handle) ? '/standing' : casePath(entry.userId!))}>
               <Handle of={handle} />
             </a>
           )}

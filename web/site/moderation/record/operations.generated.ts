@@ -16,6 +16,7 @@ export type Entry = {
   readonly at: string;
   readonly kind: RecordKind;
   readonly handle: string;
+  readonly userId: string | null;
   readonly by: string | null;
   readonly byServerKey: boolean;
   readonly decisionId: string | null;
@@ -36,7 +37,7 @@ export type Entry = {
     readonly manager: string | null;
   } | null;
 };
-export const entryFragment = "fragment Entry on RecordEntry{id at kind handle by byServerKey decisionId measures rule words until people isStrike appealable appealDeadline appeal post{...Evidence}channel{id name measures manager}}";
+export const entryFragment = "fragment Entry on RecordEntry{id at kind handle userId by byServerKey decisionId measures rule words until people isStrike appealable appealDeadline appeal post{...Evidence}channel{id name measures manager}}";
 
 export type RecordQuery = { readonly moderation: { readonly record: ReadonlyArray<Entry> } };
 export const recordQuery = (
