@@ -242,7 +242,9 @@ export async function importCheckedFiles(
   if (files.messages.length > 0) await importMessages(files.messages, localAccounts, importer, context);
   const allLeftOut = [...leftOut, ...(images?.leftOut ?? []), ...importer.leftOut];
   const warnings = earlier?.warnings ?? nowPrivate.map(({ postId }) => skippedItem(nowPrivateWarning, postId));
-  const ignored = files.ignored.flatMap(({ path, kind, names }) => names.map((name) => skippedItem(`ignored ${kind}`, `${path}: ${name}`)));
+  const ignored = files.ignored.flatMap(({ path, kind, names: all }) =>
+    all.map((name) => skippedItem(`ignored ${kind}`, `${path}: ${name}`)),
+  );
   await context.writeReport?.([...warnings, ...allLeftOut, ...ignored]);
   const { follow: personalFollows = 0, ...added } = importer.added;
   return {

@@ -3,7 +3,7 @@ import { isStorable } from '../../actors/decider.ts';
 import type { Handle } from '../../platform/handle.ts';
 import { parseHandleInput } from '../../network/model/lookups.ts';
 import { limits } from '../../config/limits.ts';
-import type { MessageDetails, MessageId } from '../../network/messaging/direct-messages/events.ts';
+import type { MessageDetails } from '../../network/messaging/direct-messages/events.ts';
 import { parseAttachments } from '../archive/outbox.ts';
 import { type ReadContext, readObject } from '../archive/reading.ts';
 import { createFingerprinter } from '../authors.ts';

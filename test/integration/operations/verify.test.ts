@@ -210,7 +210,7 @@ describe('read models', () => {
     [`update ${liveSchema}.users set created_at = created_at + 1 where handle = $9`, { users: 1 }],
     [`update ${liveSchema}.users set post_count = 5, follower_count = 5 where handle = $9`, { counts: 2 }],
     [
-      `insert into ${liveSchema}.users select '00000000-0000-4000-8000-000000000001', 7, created_at, 0, 0, 0, 'nobody', 'Nobody', '', null, null, null, false, null, null, null, '', 0, null from ${liveSchema}.users where handle = $9`,
+      `insert into ${liveSchema}.users select '00000000-0000-4000-8000-000000000001', 7, created_at, 0, 0, 0, 'nobody', 'nobody', false, 'Nobody', '', null, null, null, false, null, null, null, '', 0, null from ${liveSchema}.users where handle = $9`,
       { users: 1 },
     ],
     [
@@ -239,7 +239,7 @@ describe('read models', () => {
       { posts: 2 },
     ],
     [
-      `insert into ${liveSchema}.posts select gen_random_uuid(), id, 7, 7, null, null, '', null, false, null, false, false, false, false, null, null, null, null, null, null, null, null, null, null, 0, 0, 0, 0, 0, null, null, null, null, false, false from ${liveSchema}.users where handle = $9`,
+      `insert into ${liveSchema}.posts select gen_random_uuid(), id, 7, 7, null, null, '', null, false, null, false, false, false, false, null, null, null, null, null, null, null, null, null, null, null, 0, 0, 0, 0, 0, null, null, null, null, false, false from ${liveSchema}.users where handle = $9`,
       { posts: 1, entriesForeign: 1 },
     ],
     [
@@ -266,7 +266,7 @@ describe('read models', () => {
     ['delete from search5.post_words where post_id in (select post_id from search5.post_words limit 1)', { rows: 1, search: 4 }],
     [`update ${liveSchema}.user_words set name_words = '{other}'`, { rows: 10, search: 2 }],
     [
-      `insert into ${liveSchema}.posts select '00000000-0000-0000-0000-000000000000', id, 7, 7, null, null, '', null, false, null, false, false, false, false, null, null, null, null, null, null, null, null, null, null, 0, 0, 0, 0, 0, null, null, null, null, false, false from ${liveSchema}.users where handle = $9`,
+      `insert into ${liveSchema}.posts select '00000000-0000-0000-0000-000000000000', id, 7, 7, null, null, '', null, false, null, false, false, false, false, null, null, null, null, null, null, null, null, null, null, null, 0, 0, 0, 0, 0, null, null, null, null, false, false from ${liveSchema}.users where handle = $9`,
       { posts: 1, entriesForeign: 1 },
     ],
   ];

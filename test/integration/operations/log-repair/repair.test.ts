@@ -292,10 +292,13 @@ test('a post whose restoration is lost without read models is not purged until 3
   expect(await findNextToPurge(database, time)).toContainEqual(expect.objectContaining({ id: postId, due: time + limits.removalUndoMs }));
 });
 
-test('the deletion of an account is recreated first, a removal before its deletion, and a narrowing after an edit', () => {
+test('the deletion of an account is recreated right after its handles, a removal before its deletion, and a narrowing after an edit', () => {
   const types = recreations.map(({ type }) => type);
   const ofPosts: EventType[] = ['PostRemoved', 'PostDeleted', 'PostPurged', 'PostEdited', 'PostNarrowed', 'PostUnliked'];
-  expect([types[0], types.filter((type) => ofPosts.includes(type))]).toEqual(['AccountDeleted', ofPosts]);
+  expect([types.slice(0, 4), types.filter((type) => ofPosts.includes(type))]).toEqual([
+    ['HandleClaimed', 'HandleChanged', 'HandleForgotten', 'AccountDeleted'],
+    ofPosts,
+  ]);
 });
 
 describe('whichever commit is given up, nobody can read or do more, and the log is sound', () => {

@@ -59,6 +59,11 @@ export function createRandomActions({ site, decide }: ReturnType<typeof useModer
     const user = { id: (await ensureUser(url, handle, { handle })).user.id, handle };
     users.push(user);
     active.add(user);
+    // The actions go on using the first handle, which still leads to the user.
+    if (users.length % 3 === 0) {
+      for (const next of [`${handle}.passing`, `${handle}.new`]) await act(user, 'changeHandle', `handle: "${next}"`);
+      await act(user, 'forgetHandle', `handle: "${handle}.passing"`);
+    }
     await post(user);
   }
 
@@ -94,12 +99,6 @@ export function createRandomActions({ site, decide }: ReturnType<typeof useModer
       for (const mutation of ['block', 'unblock']) await act(user, mutation, `handle: "${other.handle}"`);
     },
     (user) => act(user, 'updateProfile', `${pick(['name', 'bio'])}: "Changed ${(count += 1)}"`),
-    // The other actions go on using the first handle, which still leads to the user.
-    async (user) => {
-      const [passing, next] = [`passing${(count += 1)}`, `runner.${count}`];
-      for (const handle of [passing, next]) await act(user, 'changeHandle', `handle: "${handle}"`);
-      await act(user, 'forgetHandle', `handle: "${passing}"`);
-    },
     (_, __, { id, author }) => act(author, 'deletePost', `id: "${id}"`),
     async (user, _, { id, author }) => act(author, 'revokeQuote', `id: "${(await post(user, `quote: "${id}"`)) ?? id}"`),
     async (author) => {
