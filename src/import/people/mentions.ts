@@ -1,5 +1,5 @@
 import { isPublicOrUnlisted } from '../../network/content/posts/details.ts';
-import { localNamesIn, resolveImportedNames } from '../../network/integration/import/resolved-names.ts';
+import { localNamesIn, toResolvedNames } from '../../network/content/posts/names-in-text.ts';
 import { keyOfName } from '../../network/model/values/resolved-names.ts';
 import type { Post } from '../posts-file.ts';
 import type { Names } from './names.ts';
@@ -17,7 +17,7 @@ export async function* withMentions(
   namesakes: ReadonlySet<string>,
 ): AsyncGenerator<readonly Post[]> {
   function resolve(post: Post): Post {
-    const resolved = resolveImportedNames(post.text, names.findKey);
+    const resolved = toResolvedNames(post.text, names.findKey);
     const named = namesakes.size === 0 ? [] : privateMentionsOf(post);
     const meant = named.filter((handle) => !namesakes.has(handle));
     const mentions = meant.length < named.length && [...new Set(meant.flatMap((name) => keyOfName(name, resolved.resolvedNames) ?? []))];

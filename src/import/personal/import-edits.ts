@@ -3,7 +3,7 @@ import type { DataJson } from '../../network/model/values/data.ts';
 import { live } from '../../network/model/sql/live-schema.ts';
 import type { Image } from '../../network/model/values/image.ts';
 import { mentionedKeys } from '../../network/content/posts/details.ts';
-import { keepingNames, localNamesIn, resolveImportedNames } from '../../network/integration/import/resolved-names.ts';
+import { keepingNames, localNamesIn, toResolvedNames } from '../../network/content/posts/names-in-text.ts';
 import type { ResolvedName } from '../../network/model/values/resolved-names.ts';
 import type { NamedContext } from '../people/names.ts';
 import type { PostsArchive } from '../posts-file.ts';
@@ -59,7 +59,7 @@ export async function importEdits({ posts }: PostsArchive, importer: ItemImporte
     }
     await context.names.load(localNamesIn(text));
     const details = {
-      ...resolveImportedNames(text, keepingNames(stored, context.names.findKey)),
+      ...toResolvedNames(text, keepingNames(stored, context.names.findKey)),
       ...(contentWarning && { contentWarning }),
       ...((sensitive || stored.sensitive) && { sensitive: true as const }),
       ...(language && { language }),

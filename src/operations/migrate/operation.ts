@@ -15,9 +15,6 @@ import { migrateFile } from './migrate-file.ts';
 import { withLine } from './read-rows.ts';
 import { understoodBy } from '../../actors/cluster/members.ts';
 import { openSystemStreams } from '../../network/system-streams.ts';
-import type { EventLog } from '../../events/event-log.ts';
-import { Operators } from '../../gateway/operators.ts';
-import { appointments } from '../../network/identity/roles/appointments.ts';
 
 const toReportItem = (rejected: Rejected) => ({ what: rejected.code, count: 1, item: withLine(rejected) });
 
@@ -45,7 +42,6 @@ export const migrateOperation = defineOperation(
       systemStreams: openSystemStreams({ log, database, clock }, cluster),
       logTail: async () => (await log.tail())?.position,
       commands: throttledCommands(node),
-      operators: node.gatewayServices?.operators ?? (await readAppointedOperators(log)),
       siteKey: key === undefined ? undefined : createSiteKey(key, random),
     };
     await waitUntilReadable(node, context);
@@ -71,10 +67,3 @@ export const migrateOperation = defineOperation(
     }
   },
 );
-
-/** Only a gateway knows those in `--operators`. */
-async function readAppointedOperators(log: EventLog): Promise<Operators> {
-  const operators = new Operators([], log.namespace);
-  operators.setAppointed((await appointments.read(log)).value);
-  return operators;
-}

@@ -127,14 +127,17 @@ test('--operators and --suggest follow a rename, and never pass to the next hold
   const bossId = (await idOf('new.boss'))!;
   await eventually(() => system.services.operators.named.includes(bossId), 'the new account has the role');
 
+  await run('user forget-handle bob cat');
+
   const { log } = system.node;
-  for (const [listed, expected] of [['ann', 'anna'], ['anna', 'anna'], ['bobby', 'bobby'], ['bob']]) {
+  for (const [listed, expected] of [['ann', 'anna'], ['anna', 'anna'], ['bobby', 'bobby'], ['bob'], ['cat']]) {
     const operators = new Operators([listed as Handle], log.namespace);
     await screenOperators(operators, { log, clock: systemClock }, AbortSignal.abort());
     expect(operators.named).toEqual(expected ? [await idOf(expected)] : []);
   }
   const listed = ['anna', 'bob'] as Handle[];
   expect(await describeRefusedOperators(log, listed)).toEqual([expect.stringMatching(/"bob" no role.*now bobby, bob.*operator add/)]);
+  expect(await describeRefusedOperators(log, ['cat' as Handle])).toEqual([expect.stringContaining('forgotten handle')]);
   expect(await describeRefusedSuggestions(log, listed)).toEqual([expect.stringContaining('ignores "bob"')]);
   const { suggestions } = await userClient(url, '').ask('{ suggestions { source user { handle } } }');
   expect(suggestions).toEqual(['anna', 'new.boss'].map((handle) => ({ source: 'CHOSEN', user: { handle } })));
@@ -295,7 +298,7 @@ describe('import', () => {
     const { url, run } = await startSite();
     const [ann, other] = await signUp(url, 'ann', 'dot.ted');
     const archive = await zipped({ 'outbox.json': outbox('old', { content: 'One' }) });
-    expect(await importClient(url, ann.token).run(archive)).toMatchObject({ imported: { posts: 1 } });
+    expect(await importClient(url, ann.token).run(archive)).toMatchObject({ failure: null, imported: { posts: 1 } });
     await run('user rename ann anna', 'user rename dot.ted ann --take-over');
     for (const { token } of [ann, other]) expect(await importClient(url, token).run(archive)).toMatchObject({ state: 'done' });
     for (const handle of ['anna', 'ann']) expect(await postsOn(ann, handle)).toEqual([{ text: 'One' }]);

@@ -11,9 +11,8 @@ import { isRemoteOrigin, type RemoteContent } from '../../model/values/remote.ts
 import { type PostChannel, isPostChannel } from '../../model/values/channel.ts';
 import { isCustomAudience, isRestrictedAudience, type CustomAudience, type RestrictedAudience } from '../../model/values/audience.ts';
 import type { PostRow } from '../../model/rows/post-row.ts';
-import { limits } from '../../../config/limits.ts';
 import type { AccountKey } from '../../../platform/handle.ts';
-import { handlesIn, isRemoteHandle } from '../../../text/addresses.ts';
+import { localNamesIn } from './names-in-text.ts';
 import { isResolvedName, keyOfName, type ResolvedName } from '../../model/values/resolved-names.ts';
 
 /** The optional parts of a post. A field is absent if it has its default value. */
@@ -105,8 +104,7 @@ export function mentionedKeys(
   const listed = post.details?.mentions ?? post.mentions;
   const resolvedNames = post.details?.resolvedNames ?? post.resolvedNames;
   if (listed || !resolvedNames) return (listed ?? extractEntities(post.text).handles) as readonly AccountKey[];
-  const names = handlesIn(post.text).filter((name) => !isRemoteHandle(name));
-  return [...new Set(names.slice(0, limits.mentionsMax).flatMap((name) => keyOfName(name, resolvedNames) ?? []))];
+  return [...new Set(localNamesIn(post.text).flatMap((name) => keyOfName(name, resolvedNames) ?? []))];
 }
 
 /** For a command's `requiredFormat`. */

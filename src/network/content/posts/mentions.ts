@@ -10,7 +10,8 @@ import { resolveUserId, findRegistered } from '../../model/lookups.ts';
 import { fail, type Result } from '../../model/result.ts';
 import type { PostChannel } from '../../model/values/channel.ts';
 import { findHolder } from '../../model/handle-holders.ts';
-import { keyOfName, type ResolvedName } from '../../model/values/resolved-names.ts';
+import { keyOfName } from '../../model/values/resolved-names.ts';
+import { keepingNames, localNamesIn, toResolvedNames, type FindKey } from './names-in-text.ts';
 
 /** A text with what its names stand for. */
 export interface NamedText extends Pick<PostDetails, 'resolvedNames'> {
@@ -34,24 +35,15 @@ export async function resolveListedMentions(context: Context, users: readonly st
 /** Whether the author listed the mentions. A list that comes from the text always has a remote user. */
 const hasListedMentions = ({ mentions }: Pick<PostDetails, 'mentions'>): boolean => mentions?.some(isRemoteHandle) === false;
 
-const localNamesIn = (text: string): Handle[] =>
-  text.length > longestPostText || !/[@\uff20]/.test(text)
-    ? []
-    : (handlesIn(text).filter((name) => !isRemoteHandle(name)) as Handle[]).slice(0, limits.mentionsMax);
-
 /** Returns `details.resolvedNames` for a text. A name that the previous version had keeps its meaning. */
 export async function resolveNames(context: Context, text: string, previous?: NamedText): Promise<Pick<PostDetails, 'resolvedNames'>> {
-  const names = localNamesIn(text);
+  // A longer text is rejected, unless it is the unchanged text of an imported post.
+  const names = text.length > longestPostText && text !== previous?.text ? [] : localNamesIn(text);
   if (names.length === 0) return {};
   await context.services.hydration.attachCache(context.loaders);
-  const kept = localNamesIn(previous?.text ?? '');
-  const resolve = async (name: Handle): Promise<readonly ResolvedName[]> => {
-    if (kept.includes(name)) return previous!.resolvedNames?.filter(([each]) => each === name) ?? [];
-    const holder = await findHolder(name, context);
-    return holder && holder.account?.key !== name ? [[name, holder.account?.key ?? null]] : [];
-  };
-  const resolvedNames = (await Promise.all(names.map(resolve))).flat();
-  return resolvedNames.length > 0 ? { resolvedNames } : {};
+  const holders = new Map(await Promise.all(names.map(async (name) => [name, await findHolder(name, context)] as const)));
+  const find: FindKey = (name) => holders.get(name) && (holders.get(name)!.account?.key ?? null);
+  return toResolvedNames(text, previous ? keepingNames(previous, find) : find);
 }
 
 /**

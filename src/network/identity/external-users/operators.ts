@@ -7,6 +7,7 @@ import { readEveryHolder, type LoggedAccount } from '../handles/from-log.ts';
 import { appointments } from '../roles/appointments.ts';
 
 // A handle in `--operators` means the only account that has ever had it, so the role follows a rename and never passes to the next holder.
+// A forgotten handle gives no role, because it looks unused, and a member could prepare one for a name that an operator is likely to list.
 // A product's customers often choose their own handles, so an account with an external id gets no role from the list.
 // These functions read the log, because a gateway also starts while the read models are being built.
 
@@ -24,9 +25,10 @@ export async function screenOperators(operators: Operators, { log, clock }: Port
   async function screen(): Promise<void> {
     const found = await Promise.all(pending.map((handle) => readEveryHolder(log, handle)));
     for (const [at, [first, ...later]] of found.entries()) {
+      const nameId = nameIdOf(pending[at]!, log.namespace);
       // An account that is created with the handle as its key has the role at once.
-      if (first === undefined) eligible.add(nameIdOf(pending[at]!, log.namespace));
-      else if (later.length === 0 && !first.hasExternalId) eligible.add(first.id);
+      if (first === undefined) eligible.add(nameId);
+      else if (later.length === 0 && !first.hasExternalId && !first.held.get(nameId)!.isForgotten) eligible.add(first.id);
     }
     pending = pending.filter((_, at) => found[at]!.length === 0);
     operators.setEligible([...eligible]);
@@ -48,6 +50,8 @@ export async function describeRefusedOperators(log: EventLog, handles: readonly 
     if (holders.length > 1)
       return `--operators gives "${handle}" no role, because ${describeHolders(holders)}. Remove it from the list, and run: npx starling operator add HANDLE`;
     if (first === undefined || appointed.includes(first.id)) return undefined;
+    if (first.held.get(nameIdOf(handle, log.namespace))!.isForgotten)
+      return `--operators gives "${handle}" no role, because it is a forgotten handle. List the operator's current handle instead.`;
     if (first.hasExternalId)
       return `--operators gives "${handle}" no role, because that account has an external id and may belong to one of your product's users. If it is your own, run: npx starling operator add ${first.handle}`;
     return first.handle === handle

@@ -16,8 +16,8 @@ export type MigrationServices = Pick<
   | 'siteKey'
   | 'systemStreams'
   | 'hasEmbeddedLog'
-  | 'operators'
-> & { readonly cluster: Pick<NetworkServices['cluster'], 'understands'> };
+> &
+  Partial<Pick<NetworkServices, 'operators'>> & { readonly cluster: Pick<NetworkServices['cluster'], 'understands'> };
 
 export interface MigrationOptions {
   /** `create` only adds what is missing, `update` also changes and deletes, and `compare` writes nothing. */

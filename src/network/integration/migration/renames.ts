@@ -2,7 +2,7 @@ import type { UserId } from '../../../events/ids.ts';
 import type { Handle } from '../../../platform/handle.ts';
 import { readName } from '../../identity/handles/queries.ts';
 import { renameAccount, type Renamer } from '../../identity/handles/rename.ts';
-import { isHandleReserved, isSiteStaff } from '../../identity/handles/reserved.ts';
+import { isHandleReserved, isGivenUpInProduct } from '../../identity/handles/reserved.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
 import { serverKeyModerator } from '../../model/values/server-key-moderator.ts';
 import { findAccount } from '../../moderation/decisions/accounts.ts';
@@ -50,7 +50,7 @@ export async function renameUsers({ services, mode }: Pass, rows: readonly UserR
         ...claimerOf(services),
         by: serverKeyModerator,
         catchUp: () => waitForLogTail(services),
-        mayTake: async ({ id, isCurrent, isDeleted }) => isDeleted || (isCurrent ? id === holderId : !(await isSiteStaff(services, id))),
+        mayTake: (owner) => owner.id === holderId || isGivenUpInProduct(services, owner),
       };
       if (!(await renameAccount(renamer, { userId: user.userId, handle })).ok) return;
       results.set(row, 'renamed');
@@ -88,9 +88,9 @@ async function checkMove(services: MigrationServices, move: Move): Promise<Refus
     return suspended('account-suspended', named('user', row.id));
   const { owner } = await readName(services, handle);
   if (owner?.id === user.userId) return undefined;
-  const isLive = owner !== null && !owner.isDeleted;
-  if ((isLive && (await isSiteStaff(services, owner.id))) || (await isHandleReserved(services, handle))) return handleTaken(handle);
-  if (isLive && owner.isCurrent) move.holderId = owner.id;
+  if (await isHandleReserved(services, handle)) return handleTaken(handle);
+  if (owner?.isCurrent && !owner.isDeleted) move.holderId = owner.id;
+  else if (owner && !(await isGivenUpInProduct(services, owner))) return handleTaken(handle);
   return undefined;
 }
 

@@ -9,7 +9,7 @@ import { findMentionedKey, mentionsOf } from './new-post.ts';
 import { isSameData, namesOf, type Difference } from './plan.ts';
 import { targetOf, targetsAbove, type PostLookup } from './post-lookup.ts';
 import { checkAuthorsRow, checkReaders, type Readers } from './readers.ts';
-import { keepingNames, resolveImportedNames } from '../../import/resolved-names.ts';
+import { keepingNames, toResolvedNames, type FindKey } from '../../../content/posts/names-in-text.ts';
 
 export function planFixedFields(batch: Batch, row: PostRow, post: KnownPost, posts: PostLookup, readers: Readers): Difference | undefined {
   const fields = compareFixedFields(batch, row, post, posts, readers);
@@ -37,7 +37,7 @@ export function planContent(
   const channel = post.channelId === null ? undefined : readers.channels.get(post.channelId)!;
   const formerHandles =
     post.listedMentions ?? mentionedKeys({ text: post.text, ...(post.resolvedNames && { resolvedNames: post.resolvedNames }) });
-  const names = resolveImportedNames(row.text, findCorrectedKey(batch, row, post));
+  const names = toResolvedNames(row.text, findCorrectedKey(batch, row, post));
   const { visibility: _visibility, ...given } = row.details;
   const details = {
     ...given,
@@ -55,7 +55,7 @@ export function planContent(
 }
 
 /** A name keeps its person, unless the row no longer lists them. */
-function findCorrectedKey(batch: Batch, row: PostRow, post: KnownPost): ReturnType<typeof keepingNames> {
+function findCorrectedKey(batch: Batch, row: PostRow, post: KnownPost): FindKey {
   const findListed = findMentionedKey(batch, row);
   const findKept = keepingNames(post, findListed);
   const listed = mentionsOf(batch, row).mentions ?? [];

@@ -2,7 +2,7 @@ import { nameIdOf } from '../../../../events/ids.ts';
 import { toGeneratedHandle, type Handle } from '../../../../platform/handle.ts';
 import { assign } from '../../../identity/external-users/service/assign.ts';
 import { readName } from '../../../identity/handles/queries.ts';
-import { isHandleReserved, isSiteStaff } from '../../../identity/handles/reserved.ts';
+import { isHandleReserved, isGivenUpInProduct } from '../../../identity/handles/reserved.ts';
 import type { MigrationServices, Pass } from '../batch.ts';
 import { findUserEntries, isOfFormerAccount, recordUsers, type UserEntry } from '../ledger/users.ts';
 import { handleTaken, named, type Outcome, type Refusal } from '../outcome.ts';
@@ -160,7 +160,7 @@ async function createUser(services: MigrationServices, row: NewUserRow, isHandle
     ...(bot && { bot }),
     ...(createdAt !== undefined && { joinedAt: createdAt }),
   };
-  const takesFormer = owner !== null && !(await isSiteStaff(services, owner.id));
+  const takesFormer = owner !== null && (await isGivenUpInProduct(services, owner));
   const result = await assign(claimerOf(services), id, { handle, action: 'create' }, { name, profile, takesFormer });
   if (result.ok) return result.created ? 'created' : undefined;
   return result.error.code === 'account-suspended' ? undefined : taken;
