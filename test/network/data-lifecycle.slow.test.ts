@@ -201,7 +201,7 @@ async function changeHandles({ node, urls }: WholeSystem): Promise<void> {
 async function addRemoteData({ node }: WholeSystem): Promise<void> {
   const { say, idOf, newId, clock } = createTown(node, node.random, quiet.signal);
   const store = storeRemoteActor('bob', { bio: 'said_formerly' });
-  const userId = userIdOf(store.handle as AccountKey, node.log.namespace);
+  const userId = userIdOf(store.handle, node.log.namespace);
   const execute = async (type: Command['type'], fields: object, sender = userId) =>
     expect((await node.commands.send(sender, { type, ...fields } as Command)).reply, type).toMatchObject({ outcome: 'accepted' });
   for (const version of [store, storeRemoteActor('bob')]) await execute('StoreRemoteActor', version);

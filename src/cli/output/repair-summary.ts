@@ -8,6 +8,8 @@ import { counted } from '../../text/counted.ts';
 const precautionTexts: Partial<Record<EventType, string>> = {
   AccountSuspended: 'suspended',
   PasswordChanged: 'password removed',
+  HandleClaimed: 'reserved as a generated handle',
+  HandleChanged: 'had the same handle as another account, which now belongs only to the one that took it last',
   DeletionCanceled: "a migration's deletion canceled",
   PostRemovalExtended: 'removed posts can be restored for another 30 days',
   MembersOnlyEnabled: 'members-only access turned on',

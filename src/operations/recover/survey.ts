@@ -23,7 +23,7 @@ import { isChannelId } from '../../network/model/values/channel.ts';
 import { isMigrated } from '../../network/integration/migration/command-ids.ts';
 import { EndedAccess } from '../../network/integration/migration/recovery.ts';
 import { handleSetBy } from '../../network/identity/handles/from-log.ts';
-import { RecoveredHandles, type SettledHandles } from './settle-handles.ts';
+import { RecoveredHandles, type SettledHandles } from '../log-repair/settle-handles.ts';
 
 /** Describes a log on both sides of the recovery point. */
 export interface Survey extends Decided {
@@ -179,7 +179,7 @@ export async function surveyLog(
   for (const account of reserved) for (const event of reserveHandle(account).flat()) handles.apply(account.stream, event);
   for (const { stream, events } of decided.carriedOver) for (const event of events) handles.apply(stream, event);
   for (const [stream, all] of repairs) for (const repair of all) if (repair !== 'password') handles.apply(stream, repair);
-  const settledHandles = handles.settle(log.namespace);
+  const settledHandles = handles.settle(log.namespace, 'first');
   for (const [stream, key] of accounts) accounts.set(stream, handles.handleOf(stream) ?? key);
   return {
     lastKept,

@@ -8,7 +8,7 @@ import {
   screenOperators,
 } from '../../../src/network/identity/external-users/operators.ts';
 import { readUserId } from '../../../src/network/model/lookups.ts';
-import { readLoggedHolder } from '../../../src/network/identity/handles/from-log.ts';
+import { readLoggedAccount, readLoggedHolder } from '../../../src/network/identity/handles/from-log.ts';
 import { asLog, commitsOf } from '../../../src/operations/log-repair/commits.ts';
 import { findReadModels } from '../../../src/operations/log-repair/read-models.ts';
 import { verifySystem } from '../../../src/operations/verify/verify-system.ts';
@@ -137,7 +137,7 @@ test('--operators and --suggest follow a rename, and never pass to the next hold
   }
   const listed = ['anna', 'bob'] as Handle[];
   expect(await describeRefusedOperators(log, listed)).toEqual([expect.stringMatching(/"bob" no role.*now bobby, bob.*operator add/)]);
-  expect(await describeRefusedOperators(log, ['cat' as Handle])).toEqual([expect.stringContaining('forgotten handle')]);
+  expect(await describeRefusedOperators(log, ['cat'] as Handle[])).toEqual([expect.stringContaining('forgotten handle')]);
   expect(await describeRefusedSuggestions(log, listed)).toEqual([expect.stringContaining('ignores "bob"')]);
   const { suggestions } = await userClient(url, '').ask('{ suggestions { source user { handle } } }');
   expect(suggestions).toEqual(['anna', 'new.boss'].map((handle) => ({ source: 'CHOSEN', user: { handle } })));
@@ -231,6 +231,18 @@ test('giving up any one commit keeps every handle with its account', { tags: 'co
       )
       .toHaveLength(7);
   }
+});
+
+test('giving up a rename without read models leaves the handle to the account that has taken it since', async () => {
+  const { system, url, run, idOf } = await startSite();
+  await signUp(url, 'ann', 'bob');
+  await run('user rename ann anna', 'user rename bob ann --take-over');
+  const { log } = system.node;
+  const history = { id: log.id, namespace: log.namespace, commits: await readAll(log) };
+  const lost = history.commits.find(({ events }) => events[0].type === 'HandleChanged')!;
+  const repaired = asLog(commitsOf((await repair(without(history, lost.commit), [])).commits), history);
+  expect((await readLoggedHolder(repaired, 'ann' as Handle))!.id).toBe(await idOf('ann'));
+  expect((await readLoggedAccount(repaired, (await idOf('anna'))!))!.handle).toMatch(/^user_/);
 });
 
 test('accepting the loss of the last commits keeps their renames', async () => {

@@ -6,7 +6,7 @@ import type { LogDescriptor } from '../../../events/log-descriptor.ts';
 import { headAfter } from '../../../events/stream-chain.ts';
 import { eventTypes } from '../../../network/events.ts';
 import type { OperationContext } from '../../runtime/context.ts';
-import { asLog, commitsOf, fillGaps, type Commits } from '../commits.ts';
+import { asLog, commitsOf, fillGaps, scan, type Commits } from '../commits.ts';
 import type { DamagedLog } from '../damaged-log.ts';
 import { findGaps } from '../gaps.ts';
 import type { ReadModels } from '../read-models.ts';
@@ -19,6 +19,7 @@ import { closeAccount, findPrecautions, type LostCommit } from './precautions.ts
 import { recreateEvents, type Addition } from './recreate-events.ts';
 import { withStandIns } from './stand-ins.ts';
 import { findTraces } from './traces.ts';
+import { RecoveredHandles } from '../settle-handles.ts';
 
 // Giving up a commit must not undo a restriction that it held:
 //   1. A placeholder takes its number and its versions.
@@ -76,6 +77,8 @@ export async function giveUp(sources: Sources, operation: OperationContext): Pro
   const mayHaveRestored = suspects.filter(({ isWitnessed }) => !isWitnessed || lacksRestoration);
   closing.push(...(await extendRemovals(filled, mayHaveRestored, current, operation)));
 
+  closing.push(...(await settleHandles(filled, current, descriptor, operation)));
+
   const owners = await readOwners([...placeholders.streams.values(), ...[...current, ...closing].map(({ stream }) => stream)], log);
   const isNeeded = createFilter([...owners].filter(([, { isDeleted }]) => isDeleted).map(([stream]) => stream));
   const [recreated, precautions] = [current.filter(isNeeded), closing.filter(isNeeded)];
@@ -83,6 +86,22 @@ export async function giveUp(sources: Sources, operation: OperationContext): Pro
     commits: fillGaps(filled, commitsOf(await toCommits([...recreated, ...precautions], log, filled.last, now))),
     loss: { commits: lost, types: counts, recreated, precautions, nameOf: (stream) => owners.get(stream)!.name },
   };
+}
+
+/** A lost rename leaves its account with a handle that another may have taken since. */
+async function settleHandles(
+  commits: Commits,
+  recreated: readonly Addition[],
+  { namespace }: LogDescriptor,
+  operation: OperationContext,
+): Promise<readonly Addition[]> {
+  const handles = new RecoveredHandles();
+  await scan(commits.last, 'checking handles', operation, (number) => {
+    const { stream, events } = commits.at(number)!;
+    for (const event of events) handles.apply(stream, event);
+  });
+  for (const { stream, event } of recreated) handles.apply(stream, event);
+  return handles.settle(namespace, 'last').events;
 }
 
 /** Drops repetitions, and whatever would follow the deletion of its account, except a claim to its key. */

@@ -5,7 +5,7 @@ const changeDocument = 'mutation ($input: ChangeHandleInput!) { it: changeHandle
 
 /** The new handle, or the code of the error. */
 const outcomeOf = ({ data, errors }: GraphqlResponse<AnyData>): string =>
-  (errors[0]?.extensions?.code as string | undefined) ?? data.it.userErrors[0]?.code ?? `@${data.it.user?.handle}`;
+  errors[0]?.extensions?.code ?? data.it.userErrors[0]?.code ?? `@${data.it.user?.handle}`;
 
 export async function rename(url: string, token: string | undefined, handle: string, more: object = {}): Promise<string> {
   return outcomeOf(await gqlResponse(url, changeDocument, { input: { handle, ...more } }, token));

@@ -16,7 +16,7 @@ import { ProfileEvidence } from '../evidence/profile.tsx';
 
 export function AppealCard({ appeal, reload }: { readonly appeal: Appeal; readonly reload: Reload }) {
   const [granted, setGranted] = useState<boolean>();
-  const { handle, userId, decisionId, measures, channel, post } = appeal.decision;
+  const { userId, decisionId, measures, channel, post } = appeal.decision;
   const decide = async ({ words }: FormValues) => {
     if (decisionId === null || granted === undefined) return;
     try {

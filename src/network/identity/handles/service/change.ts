@@ -9,7 +9,7 @@ import { serverKeyModerator } from '../../../model/values/server-key-moderator.t
 import { sendSecurityNotice } from '../../accounts/security-notices.ts';
 import { catchUp, isCommandLine, sendAs, type Caller } from '../../roles/caller.ts';
 import { commandLineChanger } from '../events.ts';
-import { readNamedAccount, type NamedAccount } from '../queries.ts';
+import type { NamedAccount } from '../queries.ts';
 import { renameAccount, type Renamer, type RenameResult } from '../rename.ts';
 import { isGivenUpInProduct, isSiteStaff } from '../reserved.ts';
 import { handleChangesAllowed } from '../setting.ts';

@@ -4,8 +4,8 @@ import { commandLineChanger } from '../../network/identity/handles/events.ts';
 import { handleSetBy } from '../../network/identity/handles/from-log.ts';
 import { toGeneratedHandle, type Handle } from '../../platform/handle.ts';
 
-// A recovery can undo the rename or the deletion that freed a handle, and repeat the rename that took it. The account that has had the handle
-// for longest then keeps it, and any other gets a generated one.
+// A recovery can undo the rename or the deletion that freed a handle, and a repair can lose it, while the rename that took the handle stays.
+// One account then keeps the handle, and any other gets a generated one.
 
 export interface SettledHandles {
   /** To be appended after everything else. */
@@ -20,7 +20,7 @@ interface Renamed {
   since: number;
 }
 
-/** Follows the handles of the recovered log. */
+/** Follows the handles of a recovered or repaired log. */
 export class RecoveredHandles {
   readonly #handles = new Map<StreamName, Handle>();
   readonly #renamed = new Map<StreamName, Renamed>();
@@ -29,7 +29,7 @@ export class RecoveredHandles {
   readonly #deleted = new Set<StreamName>();
   #changes = 0;
 
-  /** Takes each event of the recovered log, in order. */
+  /** Takes each event of that log, in order. */
   apply(stream: StreamName, event: DomainEvent): void {
     const handle = handleSetBy(event);
     if (handle) this.#handles.set(stream, handle);
@@ -46,15 +46,16 @@ export class RecoveredHandles {
     return this.#handles.get(stream);
   }
 
-  /** Returns the events after which each handle of a live account belongs to it alone, and leads to it. */
-  settle(namespace: string): SettledHandles {
+  /** Returns the events after which each handle of a live account belongs to it alone, and leads to it. `keeper` is the one that took it first or last. */
+  settle(namespace: string, keeper: 'first' | 'last'): SettledHandles {
     const events: SettledHandles['events'][number][] = [];
     const displaced: SettledHandles['displaced'][number][] = [];
     const live = this.#lastHolders.size === 0 ? [] : [...this.#handles].filter(([stream]) => !this.#deleted.has(stream));
     const stateOf = (stream: StreamName): Renamed => this.#renamed.get(stream) ?? { version: 0, keepsAddress: false, since: 0 };
     for (const [handle, holders] of Map.groupBy(live, ([, each]) => each)) {
       const nameId = nameIdOf(handle, namespace);
-      const [first, ...others] = holders.map(([stream]) => stream).toSorted((a, b) => stateOf(a).since - stateOf(b).since);
+      const byAge = holders.map(([stream]) => stream).toSorted((a, b) => stateOf(a).since - stateOf(b).since);
+      const [kept, ...others] = keeper === 'first' ? byAge : byAge.toReversed();
       for (const stream of others) {
         const { version } = stateOf(stream);
         const generated = toGeneratedHandle(customIdOf(`recovered ${stream} ${version}`, namespace).replaceAll('-', ''));
@@ -65,10 +66,11 @@ export class RecoveredHandles {
         );
         displaced.push({ former: handle, handle: generated });
       }
-      if ((this.#lastHolders.get(nameId) ?? first) === first) continue;
-      const { version, keepsAddress } = stateOf(first!);
+      // A name leads to the account in the latest event about it.
+      if (others.length === 0 && (this.#lastHolders.get(nameId) ?? kept) === kept) continue;
+      const { version, keepsAddress } = stateOf(kept!);
       events.push({
-        stream: first!,
+        stream: kept!,
         event: { type: 'HandleChanged', version: version + 1, handle, nameId, ...(keepsAddress && { keepsAddress }) },
       });
     }
