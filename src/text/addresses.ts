@@ -38,9 +38,9 @@ export function normalizeHost(input: string): string | undefined {
 const addressInText =
   /(?<![\p{Cased}\d_/@])@[\p{L}\p{N}_][\p{L}\p{M}\p{N}_.-]{0,99}(?:~\d{1,2})?@[\p{Cased}\d-]{1,63}(?:\.[\p{Cased}\d-]{1,63}){0,10}(?::\d{1,5})?/u;
 
-/** It ends where `textParts` ends a mention. */
+/** It ends where `textParts` ends a mention. "@ann.See you" lacks a space, so a name that starts in lower case has no capital after a dot. */
 const dottedInText =
-  /(?<![\p{Cased}\d_/@])(?<![\p{L}\p{M}\p{N}_][$%&*+=^~-]{1,8})@\w{1,28}(?:\.\w{1,28}){1,14}(?![\p{Cased}\u0300-\u036f\w@]|[.\-\u2010\u2011][\p{L}\p{N}_]|:\/\/)/u;
+  /(?<![\p{Cased}\d_/@])(?<![\p{L}\p{M}\p{N}_][$%&*+=^~-]{1,8})@(?![a-z][\w.]{0,28}\.[A-Z])\w{1,28}(?:\.\w{1,28}){1,14}(?![\p{Cased}\u0300-\u036f\w@]|[.\-\u2010\u2011][\p{L}\p{N}_]|:\/\/)/u;
 
 const longMentions = new RegExp(`(?<address>${addressInText.source})|${dottedInText.source}`, 'gu');
 

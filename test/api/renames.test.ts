@@ -194,6 +194,7 @@ describe('a former handle', async () => {
     expect(await amy.refusal('GET', 'accounts/lookup?acct=ida')).toMatch(/^404/);
     expect(await feedStatus('ida', ida)).toBe(403);
 
+    expect((await userInfo()).sub).not.toContain('ida');
     const account = await amy.get(`accounts/${ida.id}`);
     expect((await open(new URL(account.uri).pathname)).to).toBe('/@idun.b');
     const webFinger = (resource: string) => fetch(`${url}/.well-known/webfinger?resource=${resource}`);

@@ -150,7 +150,7 @@ describe.skipIf((await findBrowser()) === undefined)('changing a username on a p
     await window.locator('main').getByRole('button', { name: /^More/ }).first().click();
     await window.getByRole('menuitem', { name: 'Edit' }).click();
     const text = window.getByRole('dialog').locator('textarea');
-    expect(await text.inputValue()).toBe('Thanks, @heron');
+    expect(await text.inputValue()).toBe('Thanks, @grey.heron');
     await text.press('End');
     await text.pressSequentially(' and @grey.h');
     await window.getByRole('option', { name: /@grey\.heron/ }).click();
@@ -172,6 +172,12 @@ describe.skipIf((await findBrowser()) === undefined)('changing a username on a p
     await takeOver.check();
     await inspectDialog(window, `handle-take-over-${locale}`);
     await submit(window);
+    await window
+      .getByRole('dialog')
+      .getByRole('link', { name: /@user_/ })
+      .waitFor();
+    await inspectDialog(window, `handle-displaced-${locale}`);
+    await window.keyboard.press('Escape');
     await inspect(window, `handle-history-${locale}`, '.handle-change + .handle-change');
     expect(await window.locator('.handle-change > p:first-child').allInnerTexts()).toEqual([
       t('handleHistory.change', { from: `@second_${locale}`, to: `@${holder.handle}` }),

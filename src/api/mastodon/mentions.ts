@@ -2,13 +2,12 @@ import { userIdOf } from '../../events/ids.ts';
 import { mentionedKeys } from '../../network/content/posts/details.ts';
 import type { Context } from '../../network/model/context.ts';
 import { withCurrentHandles, resolveNamesAmong } from '../../network/model/html/mentions.ts';
-import { keyOf, type UserRow } from '../../network/model/rows/user-row.ts';
-import { partsWithUsers, keyOfName, type ResolvedName } from '../../network/model/values/resolved-names.ts';
-import { handlesIn, textPartsWithAddresses } from '../../text/addresses.ts';
+import type { UserRow } from '../../network/model/rows/user-row.ts';
+import type { ResolvedName } from '../../network/model/values/resolved-names.ts';
 import { awaitNonNull } from './pagination.ts';
 
 // An app gets the same source text for an edit and for a redraft. A redraft is a new post, whose names mean whoever has them now, so the
-// source has the current handles. In an edit, the names of the stored text keep their meaning.
+// source has the current handles.
 
 export interface StoredText {
   readonly text: string;
@@ -29,21 +28,6 @@ export async function toSourceText(stored: StoredText, context: Context): Promis
 /** Like `toSourceText`, for a direct message. */
 export async function toMessageSourceText(text: string, recipients: readonly UserRow[], { services }: Context): Promise<string> {
   return withCurrentHandles(text, recipients, await resolveNamesAmong(services, text, recipients));
-}
-
-/** Undoes `toSourceText` for each handle that means somebody else in the stored text, as it does after a swap. */
-export async function fromSourceText(edited: string, stored: StoredText, context: Context): Promise<string> {
-  const [users, storedNames] = [await loadRenamedUsers(stored, context), handlesIn(stored.text)];
-  const spellings = new Map<string, string>(
-    partsWithUsers(stored.text, users, stored.resolvedNames).flatMap(({ text, user }) =>
-      user && storedNames.includes(user.handle) && keyOfName(user.handle, stored.resolvedNames) !== keyOf(user)
-        ? [[user.handle, text]]
-        : [],
-    ),
-  );
-  if (spellings.size === 0) return edited;
-  const parts = textPartsWithAddresses(edited, (name) => spellings.has(name));
-  return parts.map((part) => (part.type === 'mention' && spellings.get(part.handle)) || part.text).join('');
 }
 
 /** The named users whose handle may have changed. A user who blocks the viewer does not reveal their new one. */

@@ -8,6 +8,8 @@ import { knownScopes } from '../../network/identity/oauth/scopes.ts';
 import { tokenRoutes } from './token-routes.ts';
 import { keyOf } from '../../network/model/rows/user-row.ts';
 import { actorUri } from '../../network/federation/protocol/local-uris.ts';
+import { permanentProfileUrl } from '../../network/federation/server/address-names.ts';
+import { getUserByKey } from '../../network/identity/handles/service/by-key.ts';
 
 /** Mastodon-compatible OAuth routes. The web client serves `/oauth/authorize`. */
 export const oauthRoutes = [
@@ -16,10 +18,11 @@ export const oauthRoutes = [
   route('GET /oauth/userinfo', 'profile', async ({ context }) => {
     const viewer = orNotFound(await loadViewer({ ...context, viewerId: viewerOf(context) }));
     const { url, avatar } = await toAccount(viewer, context);
+    const [{ publicUrl }, key] = [context.clientInfo, keyOf(viewer)];
     return {
-      iss: `${context.clientInfo.publicUrl}/`,
-      // Other sites identify the user by this, so it must not follow the handle.
-      sub: actorUri(context.clientInfo.publicUrl, keyOf(viewer)),
+      iss: `${publicUrl}/`,
+      // Other sites identify the user by this, so it changes only if it would reveal a forgotten handle.
+      sub: (await getUserByKey(context, key)) ? actorUri(publicUrl, key) : permanentProfileUrl(publicUrl, viewer),
       name: viewer.name,
       preferred_username: viewer.handle,
       profile: url,

@@ -6,7 +6,7 @@ export const contentLimits = {
   handleLengthMax: 30,
   /** How often a member can change their own handle per window. A typing mistake can be corrected at once, but nobody collects names. */
   handleChangesMax: 4,
-  /** The window of `handleChangesMax`. */
+  /** The window in which a member's changes of their handle are counted. */
   handleChangesWindowMs: 30 * 24 * 3_600_000,
   /** Graphemes in a post, unless the site sets another length, and in a content warning. A link counts as at most 23. */
   postGraphemesMax: 500,

@@ -322,6 +322,14 @@ export const moderationTexts = {
     ja: '{name} を他のアカウントから取り上げる',
     ar: 'سحب {name} من الحساب الآخر',
   },
+  'handleHistory.displaced': {
+    en: 'The account that had this username is now {name}. Tell its owner, who needs that name to log in.',
+    de: 'Das Konto, das diesen Nutzernamen hatte, heißt jetzt {name}. Sag der Person Bescheid, denn sie braucht diesen Namen zum Anmelden.',
+    es: 'La cuenta que tenía este nombre de usuario ahora es {name}. Avisa a su titular, que necesita ese nombre para iniciar sesión.',
+    fr: 'Le compte qui avait ce nom d’utilisateur s’appelle désormais {name}. Préviens la personne, qui a besoin de ce nom pour se connecter.',
+    ja: 'このユーザー名を使っていたアカウントは {name} になりました。ログインに必要なので、本人に伝えてください。',
+    ar: 'أصبح الحساب الذي كان يحمل اسم المستخدم هذا {name}. أخبر صاحبه، فهو يحتاج إلى هذا الاسم لتسجيل الدخول.',
+  },
   'handleHistory.takeOverHint': {
     en: 'Links with this username will lead to this member instead. If the other account uses it now, that account gets a generated username.',
     de: 'Links mit diesem Nutzernamen führen dann zu diesem Mitglied. Falls das andere Konto ihn gerade verwendet, erhält es einen generierten Nutzernamen.',

@@ -287,6 +287,14 @@ export const settingsTexts = {
     ja: 'これらのユーザー名からは、今もあなたのアカウントにたどり着けます。',
     ar: 'لا تزال هذه الأسماء تؤدي إلى حسابك.',
   },
+  'handles.givenAway': {
+    en: 'This one now belongs to another account.',
+    de: 'Dieser gehört jetzt einem anderen Konto.',
+    es: 'Este pertenece ahora a otra cuenta.',
+    fr: 'Celui-ci appartient désormais à un autre compte.',
+    ja: 'これは現在、別のアカウントのものです。',
+    ar: 'أصبح هذا الاسم لحساب آخر.',
+  },
   'handles.useAgain': {
     en: 'Use again',
     de: 'Wieder verwenden',

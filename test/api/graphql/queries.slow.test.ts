@@ -291,11 +291,12 @@ describe('the number of SQL statements', () => {
 
   test('does not grow with the number of users that are listed or looked up', async () => {
     system.takeStatements();
-    const aliases = ['ann', 'ben', 'cas', 'reader', 'nobody'].map(
+    const aliases = ['ann', 'ben', 'cas', 'reader', 'nobody', 'no_one'].map(
       (handle) => `${handle}: user(handle: "${handle}") { handle viewerFollows followsViewer }`,
     );
     await system.gql(`{ ${aliases.join(' ')} }`, {}, reader.token);
-    expect(system.takeStatements()).toHaveLength(2);
+    // One statement finds out whether the names without an account belong to renamed users.
+    expect(system.takeStatements()).toHaveLength(3);
     const { viewer } = await system.gql(
       '{ viewer { following(first: 100) { edges { node { handle viewerFollows followsViewer } followedAt cursor } } } }',
       {},

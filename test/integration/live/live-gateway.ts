@@ -76,12 +76,16 @@ export async function startLiveGateway(
     const number = derivedIds.indexOf(requestedId);
     if (number >= 0) await options.beforeUserByHandle?.(`u${number}`);
     const id = number >= 0 ? userIdNumber(number) : requestedId;
-    return id.startsWith('00000000-') ? postRow('' as never, id, { logId: world.log.id, commit: 1, index: 0 }).author : null;
+    if (!id.startsWith('00000000-')) return null;
+    const { author } = postRow('' as never, id, { logId: world.log.id, commit: 1, index: 0 });
+    return number >= 0 ? { ...author, handle: `u${number}` as AccountKey } : author;
   };
   const services = {
     Loaders,
     // Behaves like a gateway with the timeline cache disabled.
     hydration: { attachCache: async () => undefined },
+    // Nobody has been renamed.
+    database: { query: async () => [] },
     logId: world.log.id,
     namespace: world.log.namespace,
     logTail: world.tail,

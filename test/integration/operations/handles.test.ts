@@ -121,13 +121,14 @@ test('commands resolve every handle, and refuse a former one where a mistake wou
 });
 
 test('--operators and --suggest follow a rename, and never pass to the next holder', async () => {
-  const { system, url, run, idOf } = await startSite({ operators: 'new.boss', suggest: 'ann,bob,new.boss' });
+  const { system, url, cli, run, idOf } = await startSite({ operators: 'new.boss', suggest: 'ann,bob,new.boss' });
   await signUp(url, 'ann', 'bob', 'cat');
   await run('user create new.boss', 'user rename ann anna', 'user rename bob bobby', 'user rename cat bob --take-over');
   const bossId = (await idOf('new.boss'))!;
   await eventually(() => system.services.operators.named.includes(bossId), 'the new account has the role');
 
   await run('user forget-handle bob cat');
+  expect((await cli('user rename anna new.boss --take-over')).output).toContain('would lose that role');
 
   const { log } = system.node;
   for (const [listed, expected] of [['ann', 'anna'], ['anna', 'anna'], ['bobby', 'bobby'], ['bob'], ['cat']]) {
@@ -141,6 +142,15 @@ test('--operators and --suggest follow a rename, and never pass to the next hold
   expect(await describeRefusedSuggestions(log, listed)).toEqual([expect.stringContaining('ignores "bob"')]);
   const { suggestions } = await userClient(url, '').ask('{ suggestions { source user { handle } } }');
   expect(suggestions).toEqual(['anna', 'new.boss'].map((handle) => ({ source: 'CHOSEN', user: { handle } })));
+});
+
+test('a migrated member renames by themselves on a site that has no server key', async () => {
+  const { system, url, idOf } = await startSite({ serverKeys: undefined });
+  const [ann] = await signUp(url, 'ann');
+  await system.caughtUp();
+  const { reply } = await system.node.commands.send((await idOf('ann'))!, { type: 'LinkExternalId', externalId: '42' });
+  expect(reply.outcome).toBe('accepted');
+  expect(await ann.act('changeHandle', 'handle: "anna"')).toBeUndefined();
 });
 
 test('a forgotten handle leaves the event feed at once, and the disk with an erasure', async () => {

@@ -128,9 +128,11 @@ test('only threads, messages, moderation, roles in channels and decisions about 
     /^Channel(Manager(Added|Removed)|Invitation(Sent|Answered)|RequestAnswered|Link(Created|Used)|OwnerChanged|Action\w+|Revert\w+)$/;
   const moderation =
     /^(Report|Moderation|Thread(Locked|Unlocked)|Measures|Appeal|Note|Role|ResetLink|Admission|Channel(Moderated|PostRemoved))/;
+  // A claim in the stream of a deleted account concerns its handle, which somebody else was given.
+  const handles = /^Handle/;
   const unexpected = withIds
     .map(({ type }) => type)
-    .filter((type) => ![ownContent, affectsOthers, channelRoles, moderation].some((kept) => kept.test(type)));
+    .filter((type) => ![ownContent, affectsOthers, channelRoles, moderation, handles].some((kept) => kept.test(type)));
   expect([...new Set(unexpected)]).toEqual([]);
   expect(
     withIds.filter((event) => 'parentId' in event && event.type !== 'DeletedReplyLinked'),

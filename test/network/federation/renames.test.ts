@@ -195,17 +195,18 @@ describe('after two accounts have swapped their handles', async () => {
   });
 });
 
-test('an account with a foreign handle falls back on its newest own name, and then on its key', async () => {
+test('an account with a foreign handle falls back on its newest own name, and never on a forgotten one', async () => {
   const [ida, jon] = await signUp(origin, 'ida', 'jon');
   await bob.send(system, 'Follow', uriOf(ida));
   await rename(jon, 'jonas');
   await rename(ida, 'idun');
   await give('jon', ida);
   expect(await webFinger('ida')).toEqual(['idun', uriOf(ida)]);
+  const { id } = (await ida.ask('{ viewer { id } }')).viewer;
   await forget(ida, 'ida');
   await forget(ida, 'idun');
-  expect(lastReceived('Update')['object'].preferredUsername).toBe('ida');
-  expect([await webFinger('ida'), await webFinger('idun')]).toEqual([['ida', uriOf(ida)], 404]);
+  expect(lastReceived('Update')['object'].preferredUsername).toBe(id);
+  expect([await webFinger('ida'), await webFinger('idun'), await webFinger(id)]).toEqual([404, 404, [id, uriOf(ida)]]);
 
   await forget(jon, 'jon');
   expect(await webFinger('jon')).toBe(404);

@@ -24,7 +24,6 @@ import { refuseRedraft, takeChannelLine } from '../redrafts.ts';
 import { redactStatus } from '../redaction.ts';
 import type { QuotePolicy } from '../../../network/model/values/quote-policy.ts';
 import { isSiteFederating } from '../../../network/instance/members-only/federating.ts';
-import { fromSourceText } from '../mentions.ts';
 
 const visibilities = new Map<unknown, PostVisibility>([
   ['public', 'PUBLIC'],
@@ -92,10 +91,9 @@ async function edit(call: Call) {
   if (Boolean(poll) !== Boolean(post.poll) || Boolean(poll?.multiple) !== Boolean(post.poll?.multiple))
     throw unsupported('adding or removing a poll, or changing its type. Delete and redraft the post instead');
   const { language, channelId: _channelId, ...content } = parseContent(params);
-  const text = await fromSourceText(content.text, post, context);
   const input: EditPostInput = {
     ...content,
-    text,
+    hasCurrentHandles: true,
     // Apps receive the language without its region, which an edit must not drop.
     ...(language && language !== before.language && { language }),
     id: post.id,
@@ -106,7 +104,7 @@ async function edit(call: Call) {
   const policy = parseQuotePolicy(params);
   const { isLate } = await completeWrite(context, editPost(context, input));
   if (policy && policy !== quotePolicyOf(post)) await changeQuotePolicy(post, policy, context);
-  const { contentWarning } = content;
+  const { text, contentWarning } = content;
   return toPostStatus(isLate ? { ...post, text, contentWarning } : orNotFound(await context.loaders.posts.load(post.id)), context);
 }
 

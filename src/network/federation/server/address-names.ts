@@ -32,7 +32,7 @@ export async function findAddressName(services: Services, { id, handle, keepsAdd
   return keepsAddress ? (await readAddressedAccount(services, id))!.addressName : handle;
 }
 
-/** The account that `NAME@HOST` means on other servers. A forgotten name means nobody, unless the account has no other address name. */
+/** The account that `NAME@HOST` means on other servers. A forgotten name means nobody. */
 export async function findAddressOwner(context: Context, name: string): Promise<AddressedAccount | undefined> {
   const { services, loaders } = context;
   const [handle, id] = [parseHandleInput(name), parseUserId(name)];
@@ -45,9 +45,8 @@ export async function findAddressOwner(context: Context, name: string): Promise<
 async function readAddressOwner({ services }: Context, handle: Handle): Promise<AddressedAccount | undefined> {
   const { nameId, addressOwnerId, owner } = await readName(services, handle);
   const id = addressOwnerId ?? owner?.id;
-  const account = id && (await readAddressedAccount(services, id));
-  if (!account || account.addressName === handle) return account;
-  return (await findHeldName(services.database, nameId, account.id))?.isForgotten ? undefined : account;
+  const account = id ? await readAddressedAccount(services, id) : undefined;
+  return account && (await findHeldName(services.database, nameId, account.id))?.isForgotten ? undefined : account;
 }
 
 /** Redirects to the profile, whatever its handle is. */

@@ -22,6 +22,8 @@ export interface MemberFilter {
 
 interface AccountSearch extends MemberFilter {
   readonly words: readonly string[] | undefined;
+  /** The `nameIdOf` the text. Everyone who has had that handle matches too, unless they have forgotten it. */
+  readonly nameId: UserId | undefined;
   /** Null matches nobody. */
   readonly inviterId: UserId | null | undefined;
   readonly operators: readonly UserId[];
@@ -44,8 +46,9 @@ const roleConditions = {
 };
 
 /** `offset 0` makes PostgreSQL start from the matches, instead of scanning all users in the order of the page. */
-const usersNamed = (query: string): string => `(select id, place, created_at, host from ${live}.users
-  where id = any(array(select user_id from ${live}.user_words where ${userWordsSql} @@ ${query}::tsquery)) offset 0) users`;
+const usersNamed = (query: string, nameId: string): string => `(select id, place, created_at, host from ${live}.users
+  where id = any(array(select user_id from ${live}.user_words where ${userWordsSql} @@ ${query}::tsquery
+    union all select user_id from ${live}.handles where name_id = ${nameId}::uuid and handle is not null)) offset 0) users`;
 
 const rows: Rows<ModeratedAccount, AccountRow> = {
   columns: `page.place, ${moderatedAccountColumns}`,
@@ -54,11 +57,11 @@ const rows: Rows<ModeratedAccount, AccountRow> = {
 };
 
 export function searchAccounts(db: Queryable, logId: LogId, search: AccountSearch, range: PageRange): Promise<Page<AccountRow>> {
-  const { words, state, role, joinedAfter, joinedBefore, inviterId, operators } = search;
+  const { words, nameId = null, state, role, joinedAfter, joinedBefore, inviterId, operators } = search;
   const values: unknown[] = [];
   // `readPage` uses the first two parameters.
   const bind = (value: unknown) => `$${values.push(value) + 2}`;
-  const source = words ? usersNamed(bind(prefixQuery(words))) : `${live}.users`;
+  const source = words ? usersNamed(bind(prefixQuery(words)), bind(nameId)) : `${live}.users`;
   const conditions = [
     `not ${isDeleted('users.id')}`,
     // Remote accounts are not members, but a search finds them.

@@ -12,6 +12,8 @@ import { hasChosen } from '../../identity/privacy/table.ts';
 interface UserSearch {
   readonly words: readonly string[];
   readonly handle: Handle | null;
+  /** The user whose former handle was typed. They match too, so that nobody can be found in their place. */
+  readonly formerHolderId?: UserId | undefined;
   /** Also finds the user with exactly this handle if the viewer blocks or mutes them, so that the viewer can undo it. */
   readonly isLookup?: boolean;
   /** Also finds members by their bios and profile fields, after those who are found by name. */
@@ -71,10 +73,10 @@ export async function searchUsers(
   db: Queryable,
   logId: LogId,
   viewer: UserId | null,
-  { words, handle, isLookup = false, includesProfiles = false, listsEveryone = false }: UserSearch,
+  { words, handle, formerHolderId, isLookup = false, includesProfiles = false, listsEveryone = false }: UserSearch,
   popular: PopularityCache,
 ): Promise<RankedResults<UserRow>> {
-  const matches = await findMatches(db, words);
+  const matches = [...(formerHolderId ? [formerHolderId] : []), ...(await findMatches(db, words))];
   const candidates =
     matches.length > rankAllMax
       ? [matches, await popular.users(words)].map((ids) => plainArray(ids.slice(0, candidatesMax)))

@@ -27,6 +27,9 @@ import { searchChannels } from './search-channels.ts';
 import { searchHashtags } from './search-hashtags.ts';
 import { searchUsers } from './search-users.ts';
 import { findWordForms } from './word-forms.ts';
+import { tokenizeQuery } from '../../../text/search-words.ts';
+import { getUser } from '../../identity/accounts/service/profile.ts';
+import { findMatchedByForgottenName } from './forgotten-names.ts';
 
 export interface SearchInput extends PageArguments, AtLeast {
   readonly text: string;
@@ -54,19 +57,26 @@ export async function searchForPosts(context: Context, input: SearchInput): Prom
   const [forms, excludedForms] = await Promise.all([formsOf(search.words), formsOf(checks.excludedWords)]);
   const options = { forms, matchesPrefixes: input.broad ?? false, includesChannels: input.includeChannels ?? true, channelId };
   await searchIndex.waitUntilCurrent();
-  const read = async (part: PageRange) =>
-    toConnection(await searchIndex.read((db) => searchPosts(db, logId, viewer, { ...search, ...options }, part)), logId, (row) =>
-      postEdge(kind, row),
-    );
-  return withoutMutedWords(context, 'public', range, read, toPostCheck(checks, excludedForms.flat()));
+  const hiddenIds = new Set<string>();
+  const words = [...search.words, ...forms.flat(), ...checks.phrases.flatMap(tokenizeQuery)];
+  async function read(part: PageRange): Promise<Connection<PostRow>> {
+    const page = await searchIndex.read((db) => searchPosts(db, logId, viewer, { ...search, ...options }, part));
+    for (const { id } of await findMatchedByForgottenName(context.services, page.rows, words)) hiddenIds.add(id);
+    return toConnection(page, logId, (row) => postEdge(kind, row));
+  }
+  const passes = toPostCheck(checks, excludedForms.flat());
+  return withoutMutedWords(context, 'public', range, read, (post) => !hiddenIds.has(post.id) && (passes?.(post) ?? true));
 }
 
 export async function searchForUsers(context: Context, input: SearchInput): Promise<Connection<UserRow>> {
   const { text, kind, range } = await prepareSearch(context, 'USERS', input);
   const { database, logId, popular } = context.services;
+  const typed = parseAccountInput(text);
+  const holder = typed && (await getUser(context, { handle: typed }));
   const search = {
     words: splitNameQuery(text),
-    handle: parseAccountInput(text) ?? null,
+    handle: holder?.handle ?? typed ?? null,
+    formerHolderId: holder && holder.handle !== typed ? holder.id : undefined,
     isLookup: text.trim().startsWith('@'),
     includesProfiles: input.broad ?? false,
     listsEveryone: context.hasServerKey,

@@ -5,6 +5,7 @@ import type { Handle } from '../../../platform/handle.ts';
 import { addedRows } from '../../model/declarations/loss-rule.ts';
 import type { CarryOver } from '../../model/declarations/undo-rule.ts';
 import { repeat } from '../../model/declarations/withdrawal.ts';
+import { newestFirst } from '../../model/sql/address-name.ts';
 
 /** Stored in `HandleChanged.by`. */
 export const commandLineChanger = 'command-line';
@@ -31,7 +32,7 @@ export const selectHandleChanges = (schema: string): string => `
   from ${schema}.handles taken join ${schema}.handle_changes using (user_id, place) left join lateral (
     select name_id, handle, place as since from ${schema}.handles other
     where other.user_id = taken.user_id and other.place <= taken.place and other.name_id <> taken.name_id
-    order by other.place desc, other.name_id = other.user_id limit 1) before on true
+    order by ${newestFirst('other')} limit 1) before on true
   -- The row of the key is added together with that of the next handle.
   where taken.name_id <> user_id or since is distinct from place`;
 

@@ -5,6 +5,7 @@ import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { NetworkServices } from '../../model/context.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import { isDeleted } from '../../visibility/accounts-sql.ts';
+import { newestFirst } from '../../model/sql/address-name.ts';
 
 export type NameServices = Pick<NetworkServices, 'database' | 'namespace'>;
 
@@ -68,15 +69,22 @@ export async function readNamedAccount(db: Queryable, id: UserId): Promise<Named
   return found;
 }
 
-/** The handles that the user has had and not forgotten, newest first. Some may have passed to other accounts. Nobody chose a generated one. */
-export async function listFormerHandles(db: Queryable, id: UserId): Promise<Handle[]> {
-  const rows = await db.query<{ handle: Handle }>({
-    text: `select handles.handle from ${live}.handles join ${live}.users on id = user_id
-      where user_id = $1 and handles.handle <> users.handle and handles.handle !~ '^${generatedHandlePattern}$'
-      order by handles.place desc limit ${limits.pageSizeMax}`,
+export interface FormerHandle {
+  readonly handle: Handle;
+  /** False if it has passed to another account. */
+  readonly isReserved: boolean;
+}
+
+/** The handles that the user has had and not forgotten, newest first, except generated ones. */
+export function listFormerHandles(db: Queryable, id: UserId): Promise<FormerHandle[]> {
+  return db.query({
+    text: `select own.handle,
+        not exists (select from ${live}.handles later where later.name_id = own.name_id and later.place > own.place) as "isReserved"
+      from ${live}.handles own join ${live}.users on id = own.user_id
+      where own.user_id = $1 and own.handle <> users.handle and own.handle !~ '^${generatedHandlePattern}$'
+      order by ${newestFirst('own')} limit ${limits.pageSizeMax}`,
     values: [id],
   });
-  return rows.map(({ handle }) => handle);
 }
 
 /** Undefined if the user has never had the name, or has it as the key of an account that was never renamed. */

@@ -29,8 +29,18 @@ export interface Rename {
   readonly complete?: (command: ChangeHandle) => Promise<CommandResult>;
 }
 
-/** `former` is absent if the account had the handle already. */
-export type RenameResult = Result<{ readonly userId: UserId; readonly former?: Handle }>;
+export type RenameResult = Result<{
+  readonly userId: UserId;
+  /** Absent if the account had the handle already. */
+  readonly former?: Handle;
+  /** The account that had the handle until now, with its generated one. */
+  readonly displaced?: Displaced | undefined;
+}>;
+
+interface Displaced {
+  readonly id: UserId;
+  readonly handle: Handle;
+}
 
 /** Each round is lost only to another request that concerns the same name or account. */
 const roundsMax = 30;
@@ -43,6 +53,7 @@ const roundsMax = 30;
 export async function renameAccount(renamer: Renamer, rename: Rename, isDisplaced = false): Promise<RenameResult> {
   const { services, by } = renamer;
   const { userId, handle, complete = (command) => renamer.send(userId, command) } = rename;
+  let displaced: Displaced | undefined;
   for (let round = 0; round < roundsMax; round += 1) {
     await renamer.catchUp();
     const account = await readNamedAccount(services.database, userId);
@@ -54,7 +65,7 @@ export async function renameAccount(renamer: Renamer, rename: Rename, isDisplace
     const refusal = renamer.check?.(account) ?? (await checkName(renamer, name, userId));
     if (refusal) return refusal;
     if (name.owner?.isCurrent && !name.owner.isDeleted) {
-      if (name.owner.id !== userId) await displace(renamer, name.owner.id);
+      if (name.owner.id !== userId) displaced = await displace(renamer, name.owner.id);
       continue;
     }
     if (!(await claimName(renamer, name, userId, account.version))) continue;
@@ -73,7 +84,7 @@ export async function renameAccount(renamer: Renamer, rename: Rename, isDisplace
     await renamer.catchUp();
     if (!reply.accepted || reply.repeated) return toResult(reply, 'handle', { userId });
     await renamer.notify?.(userId, account.handle);
-    return toResult(reply, 'handle', { userId, former: account.handle });
+    return toResult(reply, 'handle', { userId, former: account.handle, displaced });
   }
   throw apiError('OVERLOADED');
 }
@@ -86,7 +97,7 @@ async function checkName(renamer: Renamer, { handle, owner }: NameState, userId:
 }
 
 /** The account gets a generated handle, which other servers never learn. */
-async function displace(renamer: Renamer, userId: UserId): Promise<void> {
+async function displace(renamer: Renamer, userId: UserId): Promise<Displaced | undefined> {
   const handle = toGeneratedHandle(Buffer.from(renamer.services.random.bytes(8)).toString('hex'));
-  await renameAccount(renamer, { userId, handle }, true);
+  return (await renameAccount(renamer, { userId, handle }, true)).ok ? { id: userId, handle } : undefined;
 }

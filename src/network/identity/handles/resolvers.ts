@@ -1,10 +1,18 @@
-import { toPayload } from '../../model/graphql/payload.ts';
+import { toPayload, type Payload } from '../../model/graphql/payload.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import { changeHandle } from './service/change.ts';
 import { forgetHandle } from './service/forget.ts';
 import { listHandleChanges } from './service/history.ts';
 import { getHandleStatus, setHandleChanges } from './service/status.ts';
 import { handleChangesAllowed } from './setting.ts';
+import { loadUserAt } from '../../model/read-your-writes.ts';
+import type { RenameResult } from './rename.ts';
+
+declare module '../../model/graphql/sources.ts' {
+  interface Sources {
+    ChangeHandlePayload: Payload & Partial<Extract<RenameResult, { ok: true }>>;
+  }
+}
 
 export const resolvers = {
   Query: {
@@ -18,6 +26,11 @@ export const resolvers = {
       await setHandleChanges(context, allowed);
       return { about: await context.services.about.read(), userErrors: [] };
     },
+  },
+
+  ChangeHandlePayload: {
+    user: ({ userId, position }, _, context) => userId && loadUserAt(context, userId, position),
+    displacedHandle: ({ displaced }) => displaced?.handle,
   },
 
   About: {

@@ -64,11 +64,6 @@ export const handleTaken = (handle: string): Refusal => ({
   message: `The handle "${handle}" is taken. Choose another, or omit it.`,
 });
 
-export const suspended = (code: 'account-suspended' | 'channel-suspended', actor: string): Refusal => ({
-  code,
-  message: `The ${actor} is suspended. Send this row again after the suspension has ended.`,
-});
-
 export const changedInStarling: Refusal = { code: 'changed-in-starling', message: 'It was changed in Starling, and that change is kept.' };
 
 export const postDeleted: Refusal = {

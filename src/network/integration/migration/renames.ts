@@ -5,11 +5,10 @@ import { renameAccount, type Renamer } from '../../identity/handles/rename.ts';
 import { isHandleReserved, isGivenUpInProduct } from '../../identity/handles/reserved.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
 import { serverKeyModerator } from '../../model/values/server-key-moderator.ts';
-import { findAccount } from '../../moderation/decisions/accounts.ts';
 import type { MigrationServices, Pass } from './batch.ts';
 import { findOutdatedRows } from './ledger/rows.ts';
 import { findUserEntries, isOfFormerAccount } from './ledger/users.ts';
-import { handleTaken, named, suspended, type Refusal } from './outcome.ts';
+import { handleTaken, type Refusal } from './outcome.ts';
 import { readOwnChanges } from './plans/own-changes.ts';
 import { findKnownUsers, type KnownUser } from './queries.ts';
 import { chooseRow, groupByIdentity } from './rows/duplicates.ts';
@@ -83,9 +82,7 @@ async function findMoves(services: MigrationServices, all: readonly UserRow[]): 
 
 /** Sets `holderId`. */
 async function checkMove(services: MigrationServices, move: Move): Promise<Refusal | undefined> {
-  const { row, user, handle } = move;
-  if (user.deletedAsOf === null && (await findAccount(services.database, user.userId))?.suspended)
-    return suspended('account-suspended', named('user', row.id));
+  const { user, handle } = move;
   const { owner } = await readName(services, handle);
   if (owner?.id === user.userId) return undefined;
   if (await isHandleReserved(services, handle)) return handleTaken(handle);

@@ -5,7 +5,7 @@ import type { CommandResult } from '../../../gateway/context.ts';
 import { toCommandResult } from '../../../gateway/send-command.ts';
 import type { MigrationServices } from './batch.ts';
 import { newMigrationCommandId } from './command-ids.ts';
-import { suspended, type Refusal } from './outcome.ts';
+import type { Refusal } from './outcome.ts';
 import { findCompetingActors, toWaves, type Write } from './waves.ts';
 
 /** `ignored`: the actor recorded nothing. `skipped`: the write that it comes `after` was not recorded. */
@@ -72,7 +72,8 @@ export async function forEachAtOnce<Item>(items: readonly Item[], work: (item: I
 function toWriteResult(result: CommandResult, { actor }: Write): WriteResult {
   if (result.accepted) return result.repeated ? 'ignored' : 'recorded';
   const { rejection: code } = result;
-  if (code === 'account-suspended' || code === 'channel-suspended') return suspended(code, actor);
+  if (code === 'account-suspended' || code === 'channel-suspended')
+    return { code, message: `The ${actor} is suspended. Send this row again after the suspension has ended.` };
   if (code === 'user-not-found' || code === 'account-deleted') return { code: 'account-deleted', message: `The ${actor} was deleted.` };
   if (code === 'channel-not-found') return { code, message: `The ${actor} was deleted, and a migration does not bring it back.` };
   if (code === 'too-many-channel-managers')

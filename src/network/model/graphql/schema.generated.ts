@@ -393,6 +393,7 @@ export interface EditPostInput {
   readonly media?: ReadonlyArray<MediaInput> | null;
   readonly poll?: PollEditInput | null;
   readonly data?: object | string | number | boolean | null;
+  readonly hasCurrentHandles?: boolean | null;
   readonly mentions?: ReadonlyArray<string> | null;
   readonly topics?: ReadonlyArray<string> | null;
   readonly commandId?: string | null;
@@ -1054,6 +1055,13 @@ export interface ObjectTypes {
     readonly impact?: Source<'DomainRuleImpact'> | null;
     readonly userErrors: ReadonlyArray<Source<'UserError'>>;
   };
+  ChangeHandlePayload: {
+    readonly commandId?: string | null;
+    readonly displacedHandle?: string | null;
+    readonly position?: Position | null;
+    readonly user?: Source<'User'> | null;
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
   ChangePrivacyPayload: {
     readonly commandId?: string | null;
     readonly position?: Position | null;
@@ -1478,6 +1486,10 @@ export interface ObjectTypes {
     readonly position?: Position | null;
     readonly userErrors: ReadonlyArray<Source<'UserError'>>;
   };
+  FormerHandle: {
+    readonly handle: string;
+    readonly isReserved: boolean;
+  };
   GiveResetLinkPayload: {
     readonly expiresAt?: number | null;
     readonly url?: string | null;
@@ -1513,7 +1525,7 @@ export interface ObjectTypes {
   };
   HandleStatus: {
     readonly changesLeft?: number | null;
-    readonly formerHandles: ReadonlyArray<string>;
+    readonly formerHandles: ReadonlyArray<Source<'FormerHandle'>>;
     readonly isFederated: boolean;
     readonly nextChangeAt?: number | null;
     readonly permanentHandle?: string | null;
@@ -1784,7 +1796,7 @@ export interface ObjectTypes {
     readonly cancelScheduledPost: Source<'ScheduledPostPayload'>;
     readonly changeDomainRules: Source<'ChangeDomainRulesPayload'>;
     readonly changeEmail: Source<'MailPayload'>;
-    readonly changeHandle: Source<'UserPayload'>;
+    readonly changeHandle: Source<'ChangeHandlePayload'>;
     readonly changePassword: Source<'SessionPayload'>;
     readonly changePrivacy: Source<'ChangePrivacyPayload'>;
     readonly clearAccountListImport: Source<'AccountListImportPayload'>;

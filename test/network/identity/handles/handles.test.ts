@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { limits } from '../../../../src/config/limits.ts';
 import { gql } from '../../../support/graphql-client.ts';
-import { useModeratedSite } from '../../../support/moderated-site.ts';
+import { quietOperation, useModeratedSite } from '../../../support/moderated-site.ts';
 import { createUserToken, ensureUser, serverKey } from '../../../support/server-api.ts';
 import { statementsOfEveryRound } from '../../../support/statements.ts';
 import { signUp, userClient, type UserClient } from '../../../support/user-client.ts';
@@ -32,6 +32,12 @@ const search = async (text: string): Promise<string[]> => {
   return edges.map(({ node }: { node: { handle: string } }) => node.handle);
 };
 
+async function searchPosts(text: string): Promise<string[]> {
+  await site.system.caughtUp();
+  const document = 'query ($text: String!) { search(text: $text, type: POSTS) { edges { node { ... on Post { id } } } } }';
+  return (await gql(url(), document, { text })).search.edges.map(({ node }: { node: { id: string } }) => node.id);
+}
+
 test('a member renames, and keeps their account, links and mentions', { tags: 'journey' }, async () => {
   const [ann, bob] = await signUp(url(), 'ann', 'bob');
   const id = await idOf(ann);
@@ -50,13 +56,13 @@ test('a member renames, and keeps their account, links and mentions', { tags: 'j
   ]);
   expect((await bob.ask(`{ postByUrl(url: "${own.url}") { id } }`)).postByUrl).toEqual({ id: own.id });
   expect(await mentionsIn(ann, mention.id)).toEqual(['@Ann anna.smith']);
-  const later = await bob.post('@anna.smith, or @ann? Not @example.com.', { visibility: 'FOLLOWERS' });
+  const later = await bob.post('@anna.smith, or @ann? Not @example.com or @anna.Smith.', { visibility: 'FOLLOWERS' });
   expect(await mentionsIn(ann, later.id)).toEqual(['@anna.smith anna.smith', '@ann anna.smith']);
   expect((await ann.ask('{ unreadNotifications }')).unreadNotifications).toBe(3);
   expect([await logIn('anna.smith'), await logIn('ann')]).toEqual([id, id]);
-  expect(await search('smith')).toEqual(['anna.smith']);
-  expect((await ann.ask('{ handleStatus { formerHandles changesLeft refusal { code } } }')).handleStatus).toEqual({
-    formerHandles: ['ann'],
+  for (const text of ['smith', '@ann']) expect(await search(text)).toEqual(['anna.smith']);
+  expect((await ann.ask('{ handleStatus { formerHandles { handle isReserved } changesLeft refusal { code } } }')).handleStatus).toEqual({
+    formerHandles: [{ handle: 'ann', isReserved: true }],
     changesLeft: limits.handleChangesMax - 1,
     refusal: null,
   });
@@ -103,6 +109,11 @@ test('a mention keeps its person and its readers after the name has passed to so
   }
   expect((await gus.ask(`{ postByUrl(url: "${own.url}") { author { handle } } }`)).postByUrl.author.handle).toBe('faye');
   expect(await logIn('fay')).toBe(await idOf(heir));
+  expect((await fay.ask('{ handleStatus { formerHandles { isReserved } } }')).handleStatus.formerHandles).toEqual([{ isReserved: false }]);
+  const { members } = (await site.mod.ask('{ moderation { members(text: "heir") { edges { node { handle } } } } }')).moderation;
+  expect(members.edges).toEqual([{ node: { handle: 'fay' } }]);
+  await gus.act('editPost', `id: "${before.id}" text: "For @faye and @fay" hasCurrentHandles: true`);
+  expect(await mentionsIn(gus, before.id)).toEqual(['@faye faye', '@fay fay']);
   expect((await gus.ask(`{ resolve(text: "${url()}/users/fay") { user { handle } } }`)).resolve.user.handle).toBe('faye');
 });
 
@@ -118,7 +129,9 @@ test('a forgotten name leads to nobody and stays unavailable, but moderators see
   const [jo, kim] = await signUp(url(), 'deadname', 'kim');
   const id = await idOf(jo);
   const own = await jo.post('Mine');
+  const mention = await kim.post('Greetings, @deadname');
   await rename(url(), jo.token, 'jo');
+  expect(await searchPosts('deadname')).toEqual([mention.id]);
   expect(await lookUp(url(), 'deadname')).toBe(id);
   expect(await jo.act('forgetHandle', 'handle: "jo"')).toBe('not-a-former-handle');
   expect(await kim.act('forgetHandle', 'handle: "deadname"')).toBe('not-a-former-handle');
@@ -126,12 +139,14 @@ test('a forgotten name leads to nobody and stays unavailable, but moderators see
 
   expect([await lookUp(url(), 'deadname'), await logIn('deadname')]).toEqual([undefined, undefined]);
   expect(await search('deadname')).toEqual([]);
+  for (const text of ['deadname', '@deadname', 'deadnames', '"greetings deadname"']) expect(await searchPosts(text), text).toEqual([]);
+  expect(await searchPosts('greetings')).toEqual([mention.id]);
   const found = await kim.ask(`{ postByUrl(url: "${own.url}") { id } search(text: "from:deadname", type: POSTS) { edges { cursor } } }`);
   expect(found).toEqual({ postByUrl: null, search: { edges: [] } });
   expect(await kim.act('follow', 'handle: "deadname"')).toBe('user-not-found');
   expect(await mentionsIn(jo, (await kim.post('Hi @deadname', { visibility: 'FOLLOWERS' })).id)).toBeNull();
   expect(await rename(url(), kim.token, 'deadname')).toBe('handle-reserved');
-  expect((await jo.ask('{ handleStatus { formerHandles } }')).handleStatus.formerHandles).toEqual([]);
+  expect((await jo.ask('{ handleStatus { formerHandles { handle } } }')).handleStatus.formerHandles).toEqual([]);
   const { moderation } = await site.mod.ask('{ moderation { case(handle: "jo") { person { handleChanges { from to madeBy } } } } }');
   expect(moderation.case.person.handleChanges).toEqual([{ from: 'deadname', to: 'jo', madeBy: 'MEMBER' }]);
 
@@ -235,12 +250,23 @@ test("a product's user cannot rename behind its back, and the product takes no n
   expect(await renameAsProduct(url(), 'tia', 'native', { takeOver: true })).toBe('@native');
 });
 
+test('the server key renames a suspended user of its own, and learns the handle of the one who loses theirs', async () => {
+  await Promise.all(['banned', 'bystander'].map((handle) => createCustomer(url(), handle)));
+  await join('not_ours');
+  await site.system.runOperation({ job: 'suspend-user', arguments: { handle: 'banned' } }, quietOperation);
+  expect(await rename(url(), serverKey, 'ours', { user: 'not_ours' })).toBe('user-not-found');
+  const document = 'mutation { changeHandle(input: { user: "banned", handle: "bystander", takeOver: true }) { displacedHandle } }';
+  const { displacedHandle } = (await gql(url(), document, {}, serverKey)).changeHandle;
+  expect((await ensureUser(url(), 'bystander')).user.handle).toBe(displacedHandle);
+  expect(displacedHandle).toMatch(/^user_/);
+});
+
 test('a sign-up with a dot can be retried, and logs in', async () => {
   const first = await trySignUp(url(), 'uma.t', { commandId: 'once' });
   expect((await trySignUp(url(), 'uma.t', { commandId: 'once' })).id).toBe(first.id);
   expect(await trySignUp(url(), 'uma.t', { commandId: 'once', password: 'another password' })).toEqual({ code: 'handle-taken' });
   expect(await logIn('Uma.T')).toBe(first.id);
-  expect((await gql(url(), '{ handleStatus { formerHandles } }', {}, first.token)).handleStatus.formerHandles).toEqual([]);
+  expect((await gql(url(), '{ handleStatus { formerHandles { handle } } }', {}, first.token)).handleStatus.formerHandles).toEqual([]);
 });
 
 test('looking up a renamed member needs no statement, and mentioning another member needs no more than a plain post', async () => {

@@ -29,16 +29,13 @@ test('only an update renames a user, and an older row does not undo that', async
   expect(await logLength()).toBe(length);
 });
 
-test('a rename that was made in Starling is kept, and a suspended user is not renamed', async () => {
+test('a rename that was made in Starling is kept, and a suspended user is renamed', async () => {
   await send(rowsOf({ own: 'own', api: 'api', away: 'away' }));
   await run('rename-user', { handle: 'own', newHandle: 'own2' });
   await act('api', 'changeHandle', 'handle: "api2"');
   await run('suspend-user', { handle: 'away' });
-  expect(await codes(rowsOf({ own: 'own', api: 'api', away: 'away2' }), 'update')).toEqual([
-    'changed-in-starling',
-    'changed-in-starling',
-    'account-suspended',
-  ]);
+  expect(await codes(rowsOf({ own: 'own', api: 'api', away: 'away2' }), 'update')).toEqual(['changed-in-starling', 'changed-in-starling']);
+  expect(await send(rowsOf({ away: 'away2' }), 'update')).toMatchObject({ unchanged: 1 });
 });
 
 test('swaps, cycles and chains succeed in one request, and a new user gets a freed handle', async () => {

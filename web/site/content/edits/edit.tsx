@@ -25,6 +25,7 @@ import '../posts/composer/composer.css';
 import { MentionedOutsiders } from '../channels/mentions/outsiders.tsx';
 import './edits.css';
 import { ExistingImages, finishUpload } from './attachments.tsx';
+import { withCurrentHandles } from '../../model/current-handles.ts';
 
 const languageNames = new Intl.DisplayNames(locale, { type: 'language' });
 
@@ -33,18 +34,20 @@ export function EditDialog(props: PostDialogProps) {
   if (!post) return null;
   return (
     <Dialog title={t('edits.title')} onClose={props.onClose}>
-      <Editor post={post} onSaved={props.onClose} />
+      <Editor saved={post} onSaved={props.onClose} />
     </Dialog>
   );
 }
 
-function Editor({ post, onSaved }: { readonly post: Editable; readonly onSaved: () => void }) {
+function Editor({ saved, onSaved }: { readonly saved: Editable; readonly onSaved: () => void }) {
+  // A handle in the saved text may be someone else's by now.
+  const post = { ...saved, text: withCurrentHandles(saved) };
   const [edited, setEdited] = useState(post);
   const [attachError, setAttachError] = useState<string>();
   const counter = useId();
   const { id, text, contentWarning, language, media, poll } = edited;
   const { quote, channel } = cachedPost(id).value ?? {};
-  const lastSeen = useRef(post);
+  const lastSeen = useRef(saved);
   // New images are uploaded through a temporary draft.
   const draftKey = `edit ${id}`;
   const { pictures = [] } = draftOf(draftKey);
@@ -62,7 +65,12 @@ function Editor({ post, onSaved }: { readonly post: Editable; readonly onSaved: 
       throw new Error(t('edits.conflict'));
     }
     const { options, seconds, ...content } = changed;
-    await changePost(editPostMutation, { id, ...content, ...((options || seconds) && { poll: { options, seconds } }) });
+    await changePost(editPostMutation, {
+      id,
+      ...content,
+      hasCurrentHandles: true,
+      ...((options || seconds) && { poll: { options, seconds } }),
+    });
     onSaved();
     showToast(t('common.saved'));
   };

@@ -1,12 +1,14 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
 import { mediaFragment, postContentFragment, type PostContent } from '../../model/fragments.generated.ts';
+import { mentionsFragment, type Mentions } from '../../model/mentions.generated.ts';
 import { type UserError, userErrorFragment } from '../../model/operations.generated.ts';
 
 export type EditPostInput = {
   readonly commandId?: string | null;
   readonly contentWarning?: string | null;
   readonly data?: object | string | number | boolean | null;
+  readonly hasCurrentHandles?: boolean | null;
   readonly id: string;
   readonly language?: string | null;
   readonly media?: ReadonlyArray<MediaInput> | null;
@@ -28,9 +30,8 @@ export type MediaInput = {
 export type PollEditInput = { readonly options?: ReadonlyArray<string> | null; readonly seconds?: number | null };
 
 export type PostToEditQuery = {
-  readonly post: {
+  readonly post: Mentions & {
     readonly id: string;
-    readonly text: string;
     readonly contentWarning: string | null;
     readonly language: string | null;
     readonly media: ReadonlyArray<{ readonly id: string; readonly previewUrl: string; readonly description: string | null }>;
@@ -42,7 +43,7 @@ export type PostToEditQuery = {
   } | null;
 };
 export const postToEditQuery = (
-  "query($id:ID!){post(id:$id){id text contentWarning language media{id previewUrl description}poll{options{text}ended endsAt}}}"
+  "query($id:ID!){post(id:$id){id ...Mentions contentWarning language media{id previewUrl description}poll{options{text}ended endsAt}}}" + mentionsFragment
 ) as Operation<PostToEditQuery, { readonly id: string }>;
 
 export type PostVersionsQuery = {

@@ -13,7 +13,7 @@ export type ForgetHandleInput = { readonly handle: string; readonly user?: strin
 
 export type HandleStatusQuery = {
   readonly status: {
-    readonly formerHandles: ReadonlyArray<string>;
+    readonly formerHandles: ReadonlyArray<{ readonly handle: string; readonly isReserved: boolean }>;
     readonly refusal: UserError | null;
     readonly changesLeft: number | null;
     readonly nextChangeAt: string | null;
@@ -22,17 +22,18 @@ export type HandleStatusQuery = {
   };
 };
 export const handleStatusQuery = (
-  "{status:handleStatus{formerHandles refusal{...UserError}changesLeft nextChangeAt isFederated permanentHandle}}" + userErrorFragment
+  "{status:handleStatus{formerHandles{handle isReserved}refusal{...UserError}changesLeft nextChangeAt isFederated permanentHandle}}" + userErrorFragment
 ) as Operation<HandleStatusQuery, Record<string, never>>;
 
 export type ChangeHandleMutation = {
   readonly result: {
     readonly user: { readonly handle: string; readonly name: string } | null;
+    readonly displacedHandle: string | null;
     readonly userErrors: ReadonlyArray<UserError>;
   };
 };
 export const changeHandleMutation = (
-  "mutation($input:ChangeHandleInput!){result:changeHandle(input:$input){user{handle name}userErrors{...UserError}}}" + userErrorFragment
+  "mutation($input:ChangeHandleInput!){result:changeHandle(input:$input){user{handle name}displacedHandle userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<ChangeHandleMutation, { readonly input: ChangeHandleInput }>;
 
 export type ForgetHandleMutation = {

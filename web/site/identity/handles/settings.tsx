@@ -52,13 +52,15 @@ function Handles({ status, reload }: { readonly status: HandleStatus; readonly r
       {formerHandles.length > 0 && (
         <>
           <h3>{t('handles.former')}</h3>
-          <p>{t('handles.formerHint')}</p>
+          {formerHandles.some(({ isReserved }) => isReserved) && <p>{t('handles.formerHint')}</p>}
           <ul>
-            {formerHandles.map((handle) => (
+            {formerHandles.map(({ handle, isReserved }) => (
               <li key={handle} class="handle-row">
-                <UserHandle handle={handle} />
+                <span>
+                  <UserHandle handle={handle} /> {!isReserved && <small>{t('handles.givenAway')}</small>}
+                </span>
                 <div class="row">
-                  {!refusal && button(t('handles.useAgain'), ChangeDialog, handle)}
+                  {!refusal && isReserved && button(t('handles.useAgain'), ChangeDialog, handle)}
                   {button(t('handles.forget'), ForgetDialog, handle)}
                 </div>
               </li>

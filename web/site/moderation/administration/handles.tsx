@@ -12,6 +12,8 @@ import { changeHandleMutation } from '../../identity/handles/operations.generate
 import { mutate } from '../../model/mutate.ts';
 import { Handle } from '../evidence/text.tsx';
 import type { HandleChange } from './operations.generated.ts';
+import { siteUrl } from '../../../base/urls.ts';
+import { casePath } from '../../identity/roles/role.ts';
 
 export function HandleHistory({ changes }: { readonly changes: readonly HandleChange[] }) {
   if (changes.length === 0) return null;
@@ -50,20 +52,38 @@ interface RenameDialogProps {
 export function RenameDialog({ user, current, onRenamed, onClose }: RenameDialogProps) {
   const hintId = useId();
   const [contested, setContested] = useState<string>();
-  const rename = async ({ handle: entered = '', takeOver }: FormValues) => {
-    const handle = normalizeHandle(entered) ?? entered;
-    if (handle === current) throw new Error(t('handles.unchanged'));
-    try {
-      await mutate(changeHandleMutation, { user, handle, ...(takeOver === handle && { takeOver: true }) });
-    } catch (error) {
-      if (['handle-reserved', 'handle-taken'].includes((error as ApiError).code)) setContested(handle);
-      throw error;
-    }
-    onClose();
-    showToast(t('handles.changed', { name: isolatedHandle(handle) }));
+  const [displaced, setDisplaced] = useState<string>();
+  const finish = () => {
     onClose();
     onRenamed();
   };
+  const rename = async ({ handle: entered = '', takeOver }: FormValues) => {
+    const handle = normalizeHandle(entered) ?? entered;
+    if (handle === current) throw new Error(t('handles.unchanged'));
+    const { displacedHandle } = await mutate(changeHandleMutation, { user, handle, ...(takeOver === handle && { takeOver: true }) }).catch(
+      (error: ApiError) => {
+        if (['handle-reserved', 'handle-taken'].includes(error.code)) setContested(handle);
+        throw error;
+      },
+    );
+    showToast(t('handles.changed', { name: isolatedHandle(handle) }));
+    if (displacedHandle) setDisplaced(displacedHandle);
+    else finish();
+  };
+  if (displaced)
+    return (
+      <Dialog title={t('handles.change')} onClose={finish}>
+        <p>
+          {rich('handleHistory.displaced', {
+            name: (
+              <a href={siteUrl(casePath(displaced))}>
+                <Handle of={displaced} />
+              </a>
+            ),
+          })}
+        </p>
+      </Dialog>
+    );
   return (
     <Dialog title={t('handles.change')} onClose={onClose}>
       <Form submit={t('handles.change')} kind={contested ? 'danger' : 'main'} onSubmit={rename}>

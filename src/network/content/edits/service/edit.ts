@@ -21,6 +21,10 @@ import type { EditPost } from '../commands.ts';
 import { rowAfterEdit } from '../events.ts';
 import { mentionedKeys, audienceDetailsOf } from '../../posts/details.ts';
 import { reviseMentions } from '../../posts/mentions.ts';
+import { keepingNames, toResolvedNames, type FindKey } from '../../posts/names-in-text.ts';
+import { listMentionedUsers } from '../../posts/service/read.ts';
+import { withCurrentHandles } from '../../../model/html/mentions.ts';
+import { keyOf } from '../../../model/rows/user-row.ts';
 import { parseServerData } from '../../../model/values/data-input.ts';
 import { parseTopics } from '../../posts/topics.ts';
 import { checkMembership } from '../../channels/service/access.ts';
@@ -35,6 +39,8 @@ export interface EditPostInput extends PostActionInput, Omit<PostOptions, 'visib
   readonly data?: unknown;
   /** Replaces the mentions in the text. With null, the text decides again. */
   readonly mentions?: readonly string[] | null;
+  /** `text` was edited from a copy in which each mention has its user's current handle. */
+  readonly hasCurrentHandles?: boolean | null;
   /** Replaces all topics. It requires a server key. */
   readonly topics?: readonly string[] | null | undefined;
 }
@@ -115,8 +121,10 @@ async function mergeContent(context: Context, post: PostRow, input: ParsedInput)
   const { media = [] } = attached ?? post;
   if (input.poll && !post.poll) return fail('no-poll', 'poll');
   const poll = input.poll && post.poll && editPoll(post.poll, input.poll, context.services);
-  const newText = text === post.text ? text : normalizeText(text ?? '', context);
-  const mentioned = await reviseMentions(context, post, newText, input.mentions);
+  const shown = input.hasCurrentHandles && input.text != null ? await asShown(context, post) : post;
+  // An unchanged text stays as it is stored, because longer handles could make it too long.
+  const [previous, newText] = text === shown.text ? [post, post.text] : [shown, normalizeText(text ?? '', context)];
+  const mentioned = await reviseMentions(context, previous, newText, input.mentions);
   if (!mentioned.ok) return mentioned;
   return {
     ok: true,
@@ -131,6 +139,15 @@ async function mergeContent(context: Context, post: PostRow, input: ParsedInput)
       ...(media.length > 0 && { media }),
     },
   };
+}
+
+/** The post's text with the current handles of its mentioned users, and what its names then stand for. */
+async function asShown(context: Context, post: PostRow): Promise<PostRow> {
+  const users = await listMentionedUsers(context, post);
+  const text = withCurrentHandles(post.text, users, post.resolvedNames);
+  const findKept = keepingNames(post, () => undefined);
+  const findShown: FindKey = (name) => users.filter(({ handle }) => handle === name).map(keyOf)[0] ?? findKept(name);
+  return { ...post, text, resolvedNames: toResolvedNames(text, findShown).resolvedNames ?? [] };
 }
 
 export function hasContent(post: PostRow, { text, details }: Content): boolean {

@@ -1,5 +1,5 @@
 import { limits } from '../../../../config/limits.ts';
-import { viewerOf } from '../../../../gateway/context.ts';
+import { isProduct, viewerOf } from '../../../../gateway/context.ts';
 import { parseClientCommandId, sendCommand } from '../../../../gateway/send-command.ts';
 import type { Context } from '../../../model/context.ts';
 import { parseHandleInput } from '../../../model/lookups.ts';
@@ -44,7 +44,7 @@ function renamerOf(caller: Caller, { user, takeOver }: ChangeHandleInput): Renam
   if (isCommandLine(caller)) return { ...common, by: commandLineChanger, mayTake };
   const { services } = caller;
   // A product tells its users by itself.
-  if (caller.hasServerKey && user == null)
+  if (isProduct(caller) || (caller.hasServerKey && user == null))
     return {
       ...common,
       by: serverKeyModerator,
@@ -61,8 +61,8 @@ export function isUnlimited(context: Context): boolean {
 
 /** Returns the reason why a member cannot change their own handle now. */
 export function checkMember(context: Context, account: NamedAccount): Failure | undefined {
-  // A product relies on the handles that it has given.
-  if (account.hasExternalId) return fail('handle-managed');
+  // A product relies on the handles that it has given. Without a server key, external ids only remain from a migration.
+  if (account.hasExternalId && context.services.serverKeys) return fail('handle-managed');
   if (!context.services.settings.current(handleChangesAllowed)) return fail('handle-changes-off');
   return recentChanges(context, account).length >= limits.handleChangesMax ? fail('too-many-handle-changes') : undefined;
 }

@@ -1,19 +1,18 @@
 import { limits } from '../../../../config/limits.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import { apiError } from '../../../../gateway/errors.ts';
-import type { Handle } from '../../../../platform/handle.ts';
 import { hasEverFederated } from '../../../instance/members-only/federating.ts';
 import type { Context } from '../../../model/context.ts';
 import { requireOperator } from '../../../model/operators.ts';
 import { waitForAtLeast, type AtLeast } from '../../../model/read-your-writes.ts';
 import { rethrowAsApiError } from '../../../model/settings/append-failure.ts';
 import type { UserError } from '../../../model/user-errors.ts';
-import { listFormerHandles, readNamedAccount } from '../queries.ts';
+import { listFormerHandles, readNamedAccount, type FormerHandle } from '../queries.ts';
 import { handleChangesAllowed } from '../setting.ts';
 import { checkMember, isUnlimited, recentChanges } from './change.ts';
 
 export interface HandleStatus {
-  readonly formerHandles: readonly Handle[];
+  readonly formerHandles: readonly FormerHandle[];
   readonly refusal: UserError | null;
   readonly changesLeft: number | null;
   readonly nextChangeAt: number | null;

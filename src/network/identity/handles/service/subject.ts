@@ -1,7 +1,8 @@
 import type { UserId } from '../../../../events/ids.ts';
-import { viewerOf } from '../../../../gateway/context.ts';
+import { isProduct, viewerOf } from '../../../../gateway/context.ts';
 import { readUserId } from '../../../model/lookups.ts';
 import { authorizeOperator, catchUp, isCommandLine, type Caller } from '../../roles/caller.ts';
+import { readNamedAccount } from '../queries.ts';
 
 export interface SubjectInput {
   /** An id or a handle. The default is the viewer. */
@@ -14,7 +15,10 @@ export interface SubjectInput {
  */
 export async function findSubject(caller: Caller, { user }: SubjectInput): Promise<UserId | undefined> {
   if (user == null) return isCommandLine(caller) ? undefined : viewerOf(caller);
-  authorizeOperator(caller);
+  // A server key cannot act for a suspended user, so it can name its own users instead.
+  const isKey = !isCommandLine(caller) && isProduct(caller);
+  if (!isKey) authorizeOperator(caller);
   await catchUp(caller);
-  return readUserId(user, caller.services);
+  const userId = await readUserId(user, caller.services);
+  return !isKey || (userId && (await readNamedAccount(caller.services.database, userId))?.hasExternalId) ? userId : undefined;
 }
