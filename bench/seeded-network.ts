@@ -114,8 +114,8 @@ const notificationRows = `
   union all select author, 'LIKE', user_id, post_id, likes.place, at, false, false from schema.likes join written on written.id = post_id`;
 
 const userRows = `
-  (id, place, created_at, post_count, follower_count, following_count, handle, name, bio, bot, password_hash, sessions_from)
-  select id, n, 1794000000000, coalesce(posted.count, 0), coalesce(followers.count, 0), degree, handle,
+  (id, place, created_at, post_count, follower_count, following_count, user_key, handle, keeps_address, name, bio, bot, password_hash, sessions_from)
+  select id, n, 1794000000000, coalesce(posted.count, 0), coalesce(followers.count, 0), degree, handle, handle, false,
     initcap(given || ' ' || family), '', false, repeat('x', 97), 0
   from people left join (select followee as id, count(*) from schema.follows group by 1) followers using (id)
     left join (select author as id, count(*) from written group by 1) posted using (id)`;

@@ -118,6 +118,8 @@ describe('after two accounts have swapped their handles', async () => {
     expect(linksIn((await amy.put(`statuses/${both.id}`, { status: `${text}!` })).content)).toEqual(['fay', 'eli']);
     expect(mentionedIn(await amy.put(`statuses/${both.id}`, { status: 'Only @fay' }))).toEqual([eli.id]);
     expect((await amy.get(`statuses/${both.id}/source`)).text).toBe('Only @fay');
+    const versions: { content: string }[] = await amy.get(`statuses/${both.id}/history`);
+    expect(versions.map(({ content }) => linksIn(content))).toEqual([['fay', 'eli'], ['fay', 'eli'], ['fay']]);
     expect((await amy.get(`scheduled_statuses/${scheduled.id}`)).params.text).toBe('Later, @fay');
   });
 

@@ -8,7 +8,8 @@ import { startWholeSystem, type WholeSystem } from './whole-system.ts';
 export async function runQuietly(...words: string[]): Promise<{ code: number; output: string }> {
   const lines = vi.spyOn(console, 'log').mockImplementation(() => undefined);
   const code = await runCommand(words);
-  const output = lines.mock.calls.join('\n');
+  // Every command warns about the variables that CI sets for the tests.
+  const output = lines.mock.calls.filter(([line]) => !String(line).includes('ignoring unknown setting')).join('\n');
   lines.mockRestore();
   return { code, output };
 }

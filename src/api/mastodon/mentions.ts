@@ -22,7 +22,7 @@ export function loadNamedUsers({ text, resolvedNames }: StoredText, { loaders, s
 
 /** The text of the viewer's own post, for an app's editor. */
 export async function toSourceText(stored: StoredText, context: Context): Promise<string> {
-  return withCurrentHandles(stored.text, await loadRenamedUsers(stored, context), stored.resolvedNames);
+  return withCurrentHandles(stored.text, await loadVisibleNamedUsers(stored, context), stored.resolvedNames);
 }
 
 /** Like `toSourceText`, for a direct message. */
@@ -30,8 +30,8 @@ export async function toMessageSourceText(text: string, recipients: readonly Use
   return withCurrentHandles(text, recipients, await resolveNamesAmong(services, text, recipients));
 }
 
-/** The named users whose handle may have changed. A user who blocks the viewer does not reveal their new one. */
-async function loadRenamedUsers(stored: StoredText, context: Context): Promise<UserRow[]> {
-  const users = (await loadNamedUsers(stored, context)).filter(({ key }) => key ?? stored.resolvedNames);
+/** Like `loadNamedUsers`, without those who block the viewer, because that would reveal their new handles. */
+export async function loadVisibleNamedUsers(stored: StoredText, context: Context): Promise<UserRow[]> {
+  const users = await loadNamedUsers(stored, context);
   return awaitNonNull(users.map(async (user) => ((await context.loaders.relations.load(user.id)).blockedBy ? null : user)));
 }

@@ -31,7 +31,7 @@ export const rename: CommandModule = {
 export const forgetHandle: CommandModule = {
   spec: {
     ...systemSettings,
-    name: 'user forget-handle',
+    name: 'user forget',
     summary: 'Cut the link between an account and a former handle, which stays unavailable to others.',
     positionals: [
       { name: 'HANDLE', description: 'the account' },

@@ -194,7 +194,7 @@ export const group: CommandGroup = {
     list,
     create,
     rename,
-    'forget-handle': forgetHandle,
+    forget: forgetHandle,
     password: setPassword,
     link,
     exempt,

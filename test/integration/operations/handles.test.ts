@@ -76,12 +76,12 @@ async function renameEveryWay({ run, cli }: Awaited<ReturnType<typeof startSite>
     `user rename ${displaced.handle} ann --take-over`,
     `user rename cat ${forgotten}`,
     `user rename ${forgotten} cat.now`,
-    `user forget-handle cat.now ${forgotten}`,
+    `user forget cat.now ${forgotten}`,
     `user create ${forgottenFirst}`,
     `user rename ${forgottenFirst} dot.ted`,
-    `user forget-handle dot.ted ${forgottenFirst}`,
+    `user forget dot.ted ${forgottenFirst}`,
     'user rename dan danny',
-    'user forget-handle danny dan',
+    'user forget danny dan',
     'user delete gone',
     'user rename eve gone --take-over',
   );
@@ -108,7 +108,7 @@ test('commands resolve every handle, and refuse a former one where a mistake wou
   expect((await cli('user rename cat cat.now')).output).toBe('cat.now already has this handle.');
   expect((await cli('user rename ann cat')).output).toContain('add --take-over');
   expect((await cli('user rename ann danny')).output).toContain('add --take-over');
-  expect((await cli('user forget-handle ann cat')).output).toContain('not a former handle of ann');
+  expect((await cli('user forget ann cat')).output).toContain('not a former handle of ann');
   expect((await cli('user suspend dan')).output).toContain('there is no user "dan"');
   for (const handle of ['cat', 'dan', 'dot.ted']) expect((await cli(`user create ${handle}`)).code).toBe(1);
   await run('user suspend gone', 'user restore eve', 'operator add dot.ted', 'user password dot.ted');
@@ -127,7 +127,7 @@ test('--operators and --suggest follow a rename, and never pass to the next hold
   const bossId = (await idOf('new.boss'))!;
   await eventually(() => system.services.operators.named.includes(bossId), 'the new account has the role');
 
-  await run('user forget-handle bob cat');
+  await run('user forget bob cat');
   expect((await cli('user rename anna new.boss --take-over')).output).toContain('would lose that role');
 
   const { log } = system.node;

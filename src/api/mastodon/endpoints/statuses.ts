@@ -9,6 +9,7 @@ import { formatTime } from '../entities/time.ts';
 import { findMessageByNumericId } from '../messages.ts';
 import { toPostStatus, toStatus, statusTextOf } from '../entities/status.ts';
 import { findEntryByNumericId, requirePost } from '../ids.ts';
+import { loadVisibleNamedUsers } from '../mentions.ts';
 import { fromConnection } from '../readers.ts';
 import { awaitNonNull } from '../pagination.ts';
 import { beforeRedraft, toEditableText } from '../redrafts.ts';
@@ -91,12 +92,16 @@ async function history(call: Call) {
   const { content, spoiler_text, sensitive, created_at, account, media_attachments, emojis, poll } = await toPostStatus(post, context);
   const unchanged = { account, emojis, ...(poll && { poll }) };
   if (post.edited?.at == null) return [{ ...unchanged, content, spoiler_text, sensitive, created_at, media_attachments }];
-  const users = await listMentionedUsers(context, post);
+  const listed = post.mentions && (await listMentionedUsers(context, post));
   const versions = (await listPostVersions(context, post, { first: limits.pageSizeMax })).toReversed();
+  const named = await all(versions.map((version) => listed ?? loadVisibleNamedUsers(version, context)));
   const attachments = await all(versions.map(({ media }) => toAttachments(media, context)));
   return versions.map((version, index) => ({
     ...unchanged,
-    content: textToHtml(statusTextOf(version), context.clientInfo.publicUrl, { users, resolvedNames: version.resolvedNames }),
+    content: textToHtml(statusTextOf(version), context.clientInfo.publicUrl, {
+      users: named[index]!,
+      resolvedNames: version.resolvedNames,
+    }),
     spoiler_text: version.contentWarning ?? '',
     sensitive: version.sensitive,
     ...(poll && { poll: { ...poll, options: version.pollOptions.map((title, at) => ({ ...poll.options[at], title })) } }),

@@ -89,16 +89,18 @@ test('a late sign-up fails after a rename has replaced its claim', async () => {
   await currentHandles();
 });
 
-test('an interrupted takeover leaves the name reserved for its former holder', async () => {
+test('an interrupted takeover leaves the name reserved for its former holder, and displaces them if it goes on', async () => {
   const [cyd, eve] = await signUp(gateway(0), 'cyd', 'eve');
-  await createCustomer(gateway(0), 'taker');
+  const takerId = await createCustomer(gateway(0), 'taker');
   await rename(gateway(0), cyd.token, 'cydney');
-  const [holding, taking] = [hold('ChangeHandle'), renameAsProduct(gateway(1), 'taker', 'cyd')];
+  const [holding, taking] = [hold('ChangeHandle'), renameAsProduct(gateway(1), 'taker', 'cyd', { takeOver: true })];
   const held = await holding;
   expect(await rename(gateway(0), eve.token, 'cyd')).toBe('handle-reserved');
   expect(await rename(gateway(0), cyd.token, 'cyd')).toBe('@cyd');
   held.resume();
-  expect(await taking).toBe('handle-taken');
+  expect(await taking).toBe('@cyd');
+  const handles = await currentHandles();
+  expect([handles.get(takerId), handles.get(cyd.id) === 'cyd']).toEqual(['cyd', false]);
 });
 
 const rounds = sized(40, { soak: 600 });
