@@ -62,7 +62,7 @@ const changeHandle = defineCommand('ChangeHandle', {
     byOperator: field.flag,
   },
   fingerprint: ['handle'],
-  decide({ version, changesName, changer, byOperator: _, ...change }, { handleVersion }: HandleState) {
+  decide({ version, changesName, changer, byOperator: _byOperator, ...change }, { handleVersion }: HandleState) {
     if (version !== handleVersion) return reject('handle-taken');
     const changed = { ...change, type: 'HandleChanged', version: version + 1, ...(changer && { by: changer }) } as const;
     return changesName ? accept(changed, { type: 'ProfileChanged', name: change.handle }) : accept(changed);
