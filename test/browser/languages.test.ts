@@ -86,7 +86,7 @@ describe.skipIf(chromium === undefined)('the site in other languages and on a ph
     await window.locator('[name=username]').fill('not valid!');
     await window.locator('[name=password]').fill('correct horse');
     await window.keyboard.press('Enter');
-    await window.getByText('Unterstriche enthalten, höchstens 30 Zeichen.').waitFor();
+    await window.getByText('Punkte dazwischen enthalten, höchstens 30 Zeichen.').waitFor();
 
     await signUp(window, 'uploader');
     await window.goto(`${proxy.url}/`);
