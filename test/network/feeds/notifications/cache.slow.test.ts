@@ -135,7 +135,7 @@ test('a gateway learns of a read marker from PostgreSQL, even if the transport l
   const { readMarkers, readWatchers, logTail, database } = site.system.services;
   const [ann, ben] = [await join(), await join()];
   const annId = directWrites(site.system.node).idOf(ann.handle);
-  const endListeners = `select pg_terminate_backend(pid) from pg_stat_activity where datname = current_database() and query ilike 'listen %'`;
+  const endListeners = `select pg_terminate_backend(pid) from pg_stat_activity where datname = current_database() and application_name like '% listener'`;
   for (const tell of [() => readWatchers.changes.announce(annId), () => database.query({ text: endListeners })]) {
     await ben.post(`hello @${ann.handle}`);
     await warmUp(ann);
