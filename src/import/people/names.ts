@@ -13,7 +13,7 @@ export interface NamedContext extends ImportContext {
 
 const batchSize = 1_000;
 
-/** Whom the names in the files lead to. Each keeps its meaning for the whole import. Call `load` for a name before anything else. */
+/** Resolves the usernames in the files to accounts, once for the whole import. Call `load` for a name before any other method. */
 export class Names {
   readonly #context: ImportContext;
   readonly #ownIdOf: (user: FileUser) => UserId;

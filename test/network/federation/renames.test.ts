@@ -53,7 +53,7 @@ const tagging = (...named: (readonly [UserClient, string])[]): Json => ({
 });
 
 describe('a renamed account', () => {
-  test('keeps its URI and its followers, and announces the new name', { tags: 'journey' }, async () => {
+  test('keeps its URI and its followers, and announces the new name', async () => {
     const [ann] = await signUp(origin, 'ann');
     await bob.send(system, 'Follow', uriOf(ann));
     await rename(ann, 'ann.smith');

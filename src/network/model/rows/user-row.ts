@@ -30,7 +30,7 @@ export interface UserRow extends UserCounts {
   readonly createdAt: number;
 }
 
-/** Whom a name leads to, if a rename has touched it. */
+/** The account that a handle resolves to, for a handle that has been part of a rename. */
 export interface Holder {
   readonly account: { readonly id: UserId; readonly key: AccountKey } | null;
 }
