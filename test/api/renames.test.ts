@@ -153,6 +153,14 @@ test('a direct status accepts former and dotted names, and ignores an unknown do
   expect(await amy.refusal('POST', 'statuses', { status: '@example.com', visibility: 'direct' })).toMatch(/Mention at least one/);
 });
 
+test('the source of a status keeps a name that mentions nobody', async () => {
+  const [kit] = await joinAll('kit');
+  await change(amy, 'createPost', 'text: "@kit from elsewhere", mentions: []');
+  await rename(kit, 'kitty');
+  const [{ id }] = await amy.get(`accounts/${amy.id}/statuses`);
+  expect((await amy.get(`statuses/${id}/source`)).text).toBe('@kit from elsewhere');
+});
+
 describe('a former handle', async () => {
   const [ida] = await joinAll('ida');
   const [shown, hidden] = [await ida.say('Shown'), await ida.say('Hidden', { visibility: 'private' })];

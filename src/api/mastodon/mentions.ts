@@ -11,13 +11,14 @@ import { awaitNonNull } from './pagination.ts';
 
 export interface StoredText {
   readonly text: string;
+  /** They replace the mentions in the text. */
+  readonly mentions?: readonly string[] | undefined;
   readonly resolvedNames?: readonly ResolvedName[] | undefined;
 }
 
-/** The active local users whom a text names. */
-export function loadNamedUsers({ text, resolvedNames }: StoredText, { loaders, services }: Context): Promise<UserRow[]> {
-  const keys = mentionedKeys({ text, ...(resolvedNames && { resolvedNames }) });
-  return awaitNonNull(keys.map((key) => loaders.users.load(userIdOf(key, services.namespace))));
+/** The active users whom a text mentions. */
+export function loadNamedUsers(stored: StoredText, { loaders, services }: Context): Promise<UserRow[]> {
+  return awaitNonNull(mentionedKeys(stored).map((key) => loaders.users.load(userIdOf(key, services.namespace))));
 }
 
 /** The text of the viewer's own post, for an app's editor. */

@@ -19,8 +19,6 @@ interface Editable extends StoredText {
   readonly place?: string;
   readonly channel?: PostChannel | undefined;
   readonly restrictedTo?: RestrictedAudience | undefined;
-  /** They replace the mentions in the text. */
-  readonly mentions?: readonly string[] | undefined;
 }
 
 const lineStart = '→ http';

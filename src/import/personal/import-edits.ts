@@ -68,8 +68,7 @@ export async function importEdits({ posts }: PostsArchive, importer: ItemImporte
       ...(stored.data && { data: stored.data }),
     };
     const asked = String(editedAt);
-    const formerHandles = mentionedKeys({ text: stored.text, ...(stored.resolvedNames && { resolvedNames: stored.resolvedNames }) });
-    const edit = { postId, number: stored.edits + 1, text, details, formerHandles };
+    const edit = { postId, number: stored.edits + 1, text, details, formerHandles: mentionedKeys(stored) };
     await importer.send(
       'edit',
       stored.author,

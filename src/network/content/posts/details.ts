@@ -98,9 +98,12 @@ export function visibilityNameOf(details: PostDetails | undefined): 'PUBLIC' | '
 export const isFederated = (details: PostDetails | undefined): boolean => (details?.mentions ?? details?.remote) !== undefined;
 
 /** The keys of the users whom a post mentions, from its event, command or row. In a remote post, `@ada` need not be our Ada. */
-export function mentionedKeys(
-  post: { readonly text: string; readonly details?: PostDetails | undefined } & Pick<PostDetails, 'mentions' | 'resolvedNames'>,
-): readonly AccountKey[] {
+export function mentionedKeys(post: {
+  readonly text: string;
+  readonly details?: PostDetails | undefined;
+  readonly mentions?: readonly string[] | undefined;
+  readonly resolvedNames?: readonly ResolvedName[] | null | undefined;
+}): readonly AccountKey[] {
   const listed = post.details?.mentions ?? post.mentions;
   const resolvedNames = post.details?.resolvedNames ?? post.resolvedNames;
   if (listed || !resolvedNames) return (listed ?? extractEntities(post.text).handles) as readonly AccountKey[];

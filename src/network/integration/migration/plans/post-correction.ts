@@ -36,7 +36,7 @@ export function planContent(
 
   const channel = post.channelId === null ? undefined : readers.channels.get(post.channelId)!;
   const formerHandles =
-    post.listedMentions ?? mentionedKeys({ text: post.text, ...(post.resolvedNames && { resolvedNames: post.resolvedNames }) });
+    post.listedMentions ?? mentionedKeys(post);
   const names = toResolvedNames(row.text, findCorrectedKey(batch, row, post));
   const { visibility: _visibility, ...given } = row.details;
   const details = {
