@@ -1,5 +1,5 @@
 import { isPublicOrUnlisted } from '../../network/content/posts/details.ts';
-import { localNamesIn, toResolvedNames } from '../../network/content/posts/names-in-text.ts';
+import { localNamesIn, toResolvedNames } from '../../network/model/values/names-in-text.ts';
 import { keyOfName } from '../../network/model/values/resolved-names.ts';
 import type { Post } from '../posts-file.ts';
 import type { Names } from './names.ts';

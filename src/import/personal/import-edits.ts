@@ -3,7 +3,7 @@ import type { DataJson } from '../../network/model/values/data.ts';
 import { live } from '../../network/model/sql/live-schema.ts';
 import type { Image } from '../../network/model/values/image.ts';
 import { mentionedKeys } from '../../network/content/posts/details.ts';
-import { keepingNames, localNamesIn, toResolvedNames } from '../../network/content/posts/names-in-text.ts';
+import { keepingNames, localNamesIn, toResolvedNames } from '../../network/model/values/names-in-text.ts';
 import type { ResolvedName } from '../../network/model/values/resolved-names.ts';
 import type { NamedContext } from '../people/names.ts';
 import type { PostsArchive } from '../posts-file.ts';

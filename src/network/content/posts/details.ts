@@ -12,7 +12,7 @@ import { type PostChannel, isPostChannel } from '../../model/values/channel.ts';
 import { isCustomAudience, isRestrictedAudience, type CustomAudience, type RestrictedAudience } from '../../model/values/audience.ts';
 import type { PostRow } from '../../model/rows/post-row.ts';
 import type { AccountKey } from '../../../platform/handle.ts';
-import { localNamesIn } from './names-in-text.ts';
+import { localNamesIn } from '../../model/values/names-in-text.ts';
 import { isResolvedName, keyOfName, type ResolvedName } from '../../model/values/resolved-names.ts';
 
 /** The optional parts of a post. A field is absent if it has its default value. */

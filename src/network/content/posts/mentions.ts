@@ -11,7 +11,7 @@ import { fail, type Result } from '../../model/result.ts';
 import type { PostChannel } from '../../model/values/channel.ts';
 import { findHolder } from '../../model/handle-holders.ts';
 import { keyOfName } from '../../model/values/resolved-names.ts';
-import { keepingNames, localNamesIn, toResolvedNames, type FindKey } from './names-in-text.ts';
+import { keepingNames, localNamesIn, toResolvedNames, type FindKey } from '../../model/values/names-in-text.ts';
 
 /** A text with what its names stand for. */
 export interface NamedText extends Pick<PostDetails, 'resolvedNames'> {

@@ -1,6 +1,6 @@
 import { nameIdOf, userIdOf, type UserId } from '../../../events/ids.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
-import { localNamesIn } from '../../content/posts/names-in-text.ts';
+import { localNamesIn } from '../../model/values/names-in-text.ts';
 import type { NetworkServices } from '../../model/context.ts';
 import type { PostRow } from '../../model/rows/post-row.ts';
 import { live } from '../../model/sql/live-schema.ts';

@@ -1,11 +1,10 @@
-import { limits } from '../../../config/limits.ts';
 import type { AccountKey } from '../../../platform/handle.ts';
 import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
-import { handlesIn, isRemoteHandle } from '../../../text/addresses.ts';
 import { keyOf, type UserRow } from '../rows/user-row.ts';
 import { live } from '../sql/live-schema.ts';
 import { partsWithUsers, type MentionedPart, type ResolvedName } from '../values/resolved-names.ts';
 import type { NetworkServices } from '../context.ts';
+import { localNamesIn } from '../values/names-in-text.ts';
 
 /** Splits a text for display. A mention of one of `users` has their current handle, and any other is plain text. */
 export function shownParts(text: string, users: readonly UserRow[], resolvedNames?: readonly ResolvedName[]): MentionedPart[] {
@@ -35,9 +34,7 @@ export async function resolveNamesAmong(
   const known = [...stated, ...renamed.map((user): ResolvedName => [user.handle, keyOf(user)])];
   if (known.every(([name, key]) => name === key)) return [];
   const find = (name: string) => known.find(([each]) => each === name)?.[1] ?? users.find(({ handle }) => handle === name)?.handle;
-  const names = handlesIn(text)
-    .filter((name) => !isRemoteHandle(name))
-    .slice(0, limits.mentionsMax);
+  const names = localNamesIn(text);
   const unknown = names.filter((name) => !find(name));
   if (unknown.length > 0 && renamed.length > 0) known.push(...(await readFormerHandles(database, renamed, unknown)));
   return names.flatMap((name): ResolvedName[] => {

@@ -21,7 +21,7 @@ import type { EditPost } from '../commands.ts';
 import { rowAfterEdit } from '../events.ts';
 import { mentionedKeys, audienceDetailsOf } from '../../posts/details.ts';
 import { reviseMentions } from '../../posts/mentions.ts';
-import { keepingNames, toResolvedNames, type FindKey } from '../../posts/names-in-text.ts';
+import { keepingNames, toResolvedNames, type FindKey } from '../../../model/values/names-in-text.ts';
 import { listMentionedUsers } from '../../posts/service/read.ts';
 import { withCurrentHandles } from '../../../model/html/mentions.ts';
 import { keyOf } from '../../../model/rows/user-row.ts';

@@ -13,7 +13,7 @@ import { checkAuthorsRow, checkReaders, type Readers } from './readers.ts';
 import type { Command } from '../../../../actors/decider.ts';
 import type { CreatePost } from '../../../content/posts/commands.ts';
 import type { AccountKey, Handle } from '../../../../platform/handle.ts';
-import { toResolvedNames } from '../../../content/posts/names-in-text.ts';
+import { toResolvedNames } from '../../../model/values/names-in-text.ts';
 
 /** The author of every placeholder. No account has this id. */
 const nobody = '00000000-0000-5000-8000-000000000000' as UserId;

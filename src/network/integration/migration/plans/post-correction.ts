@@ -9,7 +9,7 @@ import { findMentionedKey, mentionsOf } from './new-post.ts';
 import { isSameData, namesOf, type Difference } from './plan.ts';
 import { targetOf, targetsAbove, type PostLookup } from './post-lookup.ts';
 import { checkAuthorsRow, checkReaders, type Readers } from './readers.ts';
-import { keepingNames, toResolvedNames, type FindKey } from '../../../content/posts/names-in-text.ts';
+import { keepingNames, toResolvedNames, type FindKey } from '../../../model/values/names-in-text.ts';
 
 export function planFixedFields(batch: Batch, row: PostRow, post: KnownPost, posts: PostLookup, readers: Readers): Difference | undefined {
   const fields = compareFixedFields(batch, row, post, posts, readers);
@@ -35,8 +35,7 @@ export function planContent(
   if (refusal) return { fields, refusal };
 
   const channel = post.channelId === null ? undefined : readers.channels.get(post.channelId)!;
-  const formerHandles =
-    post.listedMentions ?? mentionedKeys(post);
+  const formerHandles = post.listedMentions ?? mentionedKeys(post);
   const names = toResolvedNames(row.text, findCorrectedKey(batch, row, post));
   const { visibility: _visibility, ...given } = row.details;
   const details = {

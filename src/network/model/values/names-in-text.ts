@@ -1,7 +1,7 @@
 import { limits } from '../../../config/limits.ts';
 import type { AccountKey, Handle } from '../../../platform/handle.ts';
 import { handlesIn, isRemoteHandle } from '../../../text/addresses.ts';
-import type { ResolvedName } from '../../model/values/resolved-names.ts';
+import type { ResolvedName } from './resolved-names.ts';
 
 /** Returns null for a name that leads to nobody, and undefined for one that needs no entry in `resolvedNames`. */
 export type FindKey = (name: Handle) => AccountKey | null | undefined;
