@@ -68,6 +68,13 @@ export const accountStories: Readonly<Record<string, Story>> = {
     await client.call('visitor', 'POST /oauth/revoke', [], { ...credentials, token: account.access_token });
   },
 
+  async handles(client, other) {
+    const handle = `${other}_h`;
+    await logIn(client, 'register', { handle, password });
+    await client.mutate('newcomer', 'changeHandle', { handle: `${other}.h` });
+    await client.mutate('newcomer', 'forgetHandle', { handle });
+  },
+
   async settings(client, handle) {
     await client.mutate('star', 'updateProfile', { bio: handle });
     for (const notSuggested of [true, false]) await client.mutate('star', 'changePrivacy', { notSuggested });

@@ -10,6 +10,7 @@ export const staffStories: Readonly<Record<string, Story>> = {
       await client.mutate('root', 'setPostLength', { length: isOn ? 1_000 : 500 });
       await client.mutate('root', 'setAccentColor', { color: isOn ? '#336699' : null });
       await client.mutate('root', 'setSmallCommunity', { on: isOn });
+      await client.mutate('root', 'setHandleChanges', { allowed: !isOn });
       await client.mutate('root', 'setModerator', { handle, moderator: isOn });
     }
     await client.mutate('root', 'setLinkPreviews', { enabled: false });
