@@ -1,10 +1,11 @@
 // Calls every query and mutation with each role, and compares the outcome with the "Access" and "Errors" lines of its description.
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { areaOf, commonErrorCodes, errorCodesIn, operations, type Operation } from '../../../scripts/reference/schema.ts';
+import { commonErrorCodes, errorCodesIn, operations, type Operation } from '../../../scripts/reference/schema.ts';
 import { gql, gqlResponse, register } from '../../support/graphql-client.ts';
 import { startSmtpServer } from '../../support/smtp-server.ts';
 import { startWholeSystem, type WholeSystem } from '../../support/whole-system.ts';
 import { createUserToken, ensureUser, gqlAs, serverKey } from '../../support/server-api.ts';
+import { deniedOperations } from './denied-operations.ts';
 import { codesIn, documentFor } from './minimal-operation.ts';
 
 const roles = ['visitor', 'member', 'moderator', 'operator', 'user token', 'server', 'acting server'] as const;
@@ -64,51 +65,6 @@ async function call(operation: Operation, role: Role, token: string | undefined)
   expect(response.status, document).toBe(200);
   return codesIn(response);
 }
-
-/** Operations that would turn delegated access into lasting access, or take the account away from its user. */
-const needsLogin = [
-  'allowApp',
-  'beginPasskey',
-  'beginProviderLink',
-  'changeEmail',
-  'changePassword',
-  'makeLoginLink',
-  'makeRecoveryCode',
-  'proveByPassword',
-  'removeEmail',
-  'removePasskey',
-  'removePassword',
-  'unlinkProvider',
-];
-const deniedOperations: Partial<Record<Role, readonly string[]>> = {
-  'user token': [...needsLogin, 'deleteAccount', 'moveAccount'],
-  'acting server': [...needsLogin, 'moveAccount'],
-};
-
-/** The remaining account mutations. `addPasskey` and `linkProvider` only finish what the same session began with a denied operation. */
-const grantsNoAccess = [
-  'addPasskey',
-  'beginPasskeyProof',
-  'beginProviderProof',
-  'cancelEmailChange',
-  'changePrivacy',
-  'endSession',
-  'linkProvider',
-  'logout',
-  'logoutEverywhere',
-  'proveByPasskey',
-  'proveByProvider',
-  'setEmailLanguage',
-  'updateProfile',
-];
-
-test('every account mutation is either denied to user tokens, or known to grant no lasting access', () => {
-  const names = operations
-    .filter(({ root, field, access }) => root.name === 'Mutation' && areaOf(field).folder === 'identity' && access.startsWith('logged-in'))
-    .map(({ field }) => field.name);
-  // `moveAccount` belongs to federation, whose other mutations do not concern the account itself.
-  expect([...names, 'moveAccount'].toSorted()).toEqual([...deniedOperations['user token']!, ...grantsNoAccess].toSorted());
-});
 
 /** A block would hide the post from later calls, and deleting the account ends the test. */
 const calledLast = ['Mutation.block', 'Mutation.deleteAccount'];
