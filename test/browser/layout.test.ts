@@ -1,3 +1,4 @@
+import type { Request } from 'playwright-core';
 import sharp from 'sharp';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { findBrowser } from '../support/browser.ts';
@@ -92,14 +93,17 @@ describe.skipIf(ffmpegMissing || (await findBrowser()) === undefined)('the layou
   test('Home shows its posts even if the announcements never arrive', async () => {
     const window = await windows.open();
     await window.logInWithToken(url, ada.token);
-    await window.route('**/graphql', (route) =>
-      route.request().postData()?.includes('query Announcements') ? undefined : route.continue(),
-    );
+    // The subscription would deliver them too.
+    await window.addInitScript('globalThis.WebSocket = class extends EventTarget { close() {} }');
+    const asksForThem = (request: Request) => request.postData()?.includes('{announcements(') ?? false;
+    await window.route('**/graphql', (route) => (asksForThem(route.request()) ? undefined : route.continue()));
     await window.clock.install();
-    await window.goto(`${url}/`);
+    await Promise.all([window.waitForRequest(asksForThem), window.goto(`${url}/`)]);
     await window.locator('main textarea').waitFor();
+    const post = window.getByText('When shall we dig?');
+    expect(await post.isVisible()).toBe(false);
     await window.clock.runFor(10_000);
-    await window.getByText('When shall we dig?').waitFor();
+    await post.waitFor();
   });
 
   test('a phone has five labeled items, and More leads to the other pages', async () => {

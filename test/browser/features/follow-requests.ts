@@ -71,7 +71,8 @@ export function privateAccounts(stage: () => Stage): void {
     await author.act('lockAccount');
     for (const handle of ['crossbill', 'brambling']) await reader.act('follow', `handle: "${handle}"`);
     await system.caughtUp();
-    const window = await windows.open();
+    // A wide window lists the newest members, which would tell the page about the author.
+    const window = await windows.open({ viewport: { width: 390, height: 844 } });
     await window.logInWithToken(url, reader.token);
     await window.goto(url);
     const time = window.getByRole('article', { name: 'Seeds by the gate' }).locator('.post-time');
@@ -81,7 +82,7 @@ export function privateAccounts(stage: () => Stage): void {
     await time.click();
     const post = window.getByRole('article', { name: 'Post by brambling' });
     await post.waitFor();
-    expect(await post.locator('.follow').count()).toBe(0);
+    expect(await post.locator('.follow').allTextContents()).toEqual([]);
     thread.resolve();
     await post.getByText('Requested').waitFor();
   });
