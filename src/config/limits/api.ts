@@ -222,7 +222,7 @@ export const apiLimits = {
   /** Size of a subscribe message. It stays in memory for the lifetime of the subscription. */
   subscribeBytesMax: 16 * 1024,
   /** Tokens in a subscription document. The parsed document stays in memory, at about 260 bytes per token. */
-  subscribeTokensMax: 250,
+  subscribeTokensMax: 300,
   /** Time for which `postStates` collects changes after an event, so that many likes cause few events. */
   postStatesIntervalMs: 1_000,
   /** Events that a gateway sends each second for changes in `postStates`. Each needs queries, so further subscribers wait their turn. */

@@ -9,6 +9,15 @@ export const timelinesTexts = {
     ja: '公開タイムライン',
     ar: 'الخط الزمني العام',
   },
+  'timelines.settingsTitle': { en: 'Timelines', de: 'Timelines', es: 'Cronologías', fr: 'Fils', ja: 'タイムライン', ar: 'الخطوط الزمنية' },
+  'timelines.showReplies': {
+    en: 'Show replies on Home and in the public timelines on this device',
+    de: 'Antworten auf der Startseite und in den öffentlichen Timelines auf diesem Gerät anzeigen',
+    es: 'Mostrar las respuestas en Inicio y en las cronologías públicas en este dispositivo',
+    fr: 'Afficher les réponses sur l’accueil et dans les fils publics sur cet appareil',
+    ja: 'この端末のホームと公開タイムラインに返信を表示する',
+    ar: 'عرض الردود في الرئيسية والخطوط الزمنية العامة على هذا الجهاز',
+  },
   'timelines.empty': {
     en: 'No posts yet',
     de: 'Noch keine Beiträge',

@@ -63,6 +63,10 @@ test('replies, mentions, quotes, reposts and reactions need no statement', async
   await expectNoStatements();
 });
 
+test('a home page without replies needs no statement', async () => {
+  expect(await statementsOfEveryRound(system, () => send(homeQuery, { first: 20, replies: false }))).toEqual([]);
+});
+
 test('filters, mutes and blocks need no statement', async () => {
   const [muted, blocked] = [(await site.register('muted')).id, (await site.register('blocked')).id];
   for (const author of [muted, blocked]) await site.post(author, { inReplyTo: root });

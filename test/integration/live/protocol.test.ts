@@ -331,7 +331,7 @@ test('limits the token count of subscriptions more strictly than that of queries
   const nested = (times: number, inner: string) => `${'... { '.repeat(times)}${inner}${' }'.repeat(times)}`;
   const fitting = Math.floor(limits.subscribeTokensMax / 3) - 3;
   expect(await responseTo(subscribe('1', `subscription { homeTimeline { ${nested(fitting + 3, 'cursor')} } }`))).toEqual(
-    failure('QUERY_TOO_COMPLEX', expect.stringMatching(/^A subscription document can have at most 250 tokens. This one has 25\d\.$/)),
+    failure('QUERY_TOO_COMPLEX', expect.stringMatching(/^A subscription document can have at most 300 tokens. This one has 30\d\.$/)),
   );
   const { responses } = await exchange(
     [init, subscribe('1', `subscription { homeTimeline { ${nested(fitting, 'cursor')} } }`), { type: 'ping' }],

@@ -54,6 +54,8 @@ export const filterProbes: readonly Probe[] = [
     field(`Query.homeTimeline, rare ${name}, with fetched posts`, 'curator', `homeTimeline(${filter}) ${edges}`, { caches: true }),
     field(`Channel.posts, rare ${name}`, 'curator', `channel(id: "<gallery>") { posts(${filter}) ${edges} }`),
   ]),
+  field('Query.homeTimeline, without replies', 'curator', `homeTimeline(replies: false) ${edges}`),
+  field('Query.publicTimeline, without replies', 'curator', `publicTimeline(replies: false, scope: ALL, includeChannels: true) ${edges}`),
   field('Query.homeTimeline, rare topic, following everyone', 'lurker', `homeTimeline(${filters.topic}) ${edges}`),
   field('Query.homeTimeline, common topic that no followed tag shares', 'curator', `homeTimeline(topic: "birds") ${edges}`, {
     isZero: true,

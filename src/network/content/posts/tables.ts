@@ -22,6 +22,9 @@ import {
 /** An SQL condition on a row of `posts`. */
 export const hasMedia = `media <> '[]'`;
 
+/** An SQL condition on a row of `posts`: the opposite of `isReply`. */
+export const isTopLevel = 'in_reply_to is null and not parent_unavailable';
+
 /** An SQL expression on a row of `posts`: 1 for a reply, plus 2 for media. One index with this column serves all tabs of a profile. */
 export const postKind = `((in_reply_to is not null)::int + 2 * ((${hasMedia}) is true)::int)`;
 
@@ -102,6 +105,8 @@ export const posts = readModelTable({
     posts_by_author: `(author_id, ${authorIndexOrder})`,
     regular_posts_by_place: `(place) where ${isOnAuthorsTimeline} and remote is null`,
     remote_posts_by_place: '(place) where remote is not null',
+    local_threads_by_place: `(place) where ${isOnAuthorsTimeline} and remote is null and in_reply_to is null`,
+    remote_threads_by_place: '(place) where not history and remote is not null and in_reply_to is null',
     history_by_author: `(author_id, created_at, place) where ${isAuthorsHistory}`,
     // Lists a profile without skipping over its replies to other users.
     profile_posts_by_author: `(author_id, place) where ${isOnAuthorsTimeline} and (in_reply_to is null or parent_author_id = author_id)`,

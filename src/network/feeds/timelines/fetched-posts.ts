@@ -64,7 +64,7 @@ export async function withFetchedPosts(
   if (owners?.length === 0) return page;
 
   const fetched = await readFetched(context, viewer, owners, filter, range, [upper, lower]);
-  if (fetched.length === 0) return page;
+  if (fetched.length === 0 && !upper.isFetched && !lower.isFetched) return page;
   const edges = merge(page.edges, await Promise.all(page.edges.map((edge) => timeOf(context, edge))), fetched);
   const hasMore = edges.length > range.count;
   const merged = isFirst

@@ -108,7 +108,7 @@ export function ownerEntries(
 
 /** Selects the same entries as `ownerEntries`, plus the public posts that appear only because of a followed tag. */
 export function homeEntries(viewer: UserSql, condition: string, options: HomeOptions = {}, filter = unfiltered): string {
-  const shows = `${isListedFor(viewer)} and not (posts.author_id in (select id from known) and ${postShows(viewer)})`;
+  const shows = `${filter.repliesSql} and ${isListedFor(viewer)} and not (posts.author_id in (select id from known) and ${postShows(viewer)})`;
   return `${ownerEntries(viewer, condition, options, filter)}
     union all
     select distinct tagged.* from ${live}.followed_tags followed cross join lateral (${followedTagEntries(filter, shows, condition)}) tagged

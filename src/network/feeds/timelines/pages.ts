@@ -107,13 +107,14 @@ export class TimelinePages implements Hydration {
   /** Drops what depends on the read markers of this user, or of everyone. */
   readonly onMarkerChange = (user?: UserId): void => this.#updater.cache?.notifications.invalidate(user);
 
-  async public(viewer: UserId | null, range: PageRange, counts: Counts): Promise<Connection<PostRow>> {
+  async public(viewer: UserId | null, range: PageRange, counts: Counts, replies = true): Promise<Connection<PostRow>> {
     const { readModel, log } = this.#ports;
+    const filter = { scope: 'LOCAL', replies } as const;
     const found = await this.#fromMemory(range, counts, {
-      finders: [(index, part) => publicPage(index, viewer, part)],
+      finders: [(index, part) => publicPage(index, viewer, part, filter)],
       edgeOf: (entry) => entry.publicEdge,
     });
-    return found?.[0] ?? toConnection(await readModel.publicTimeline(viewer, range), log.id, (row) => postEdge('public', row));
+    return found?.[0] ?? toConnection(await readModel.publicTimeline(viewer, range, filter), log.id, (row) => postEdge('public', row));
   }
 
   /** One page for each user, in the same order. */

@@ -7,14 +7,14 @@ import { live } from '../../model/sql/live-schema.ts';
 import { isMeantFor, canViewPost } from '../../visibility/sql.ts';
 import { plainArray, textArray, type Queryable } from '../../../projections/postgres/database.ts';
 import { selectCommunityPosts } from '../../content/remote-community-posts/queries.ts';
-import { hasMedia } from '../../content/posts/tables.ts';
+import { hasMedia, isTopLevel } from '../../content/posts/tables.ts';
 import { postTagKeys } from '../../content/posts/tagged-sql.ts';
 import { readPagesWithHistory, readPageWithHistory, type ListWithHistory } from '../../content/posts/history-pages.ts';
 import { isShownInChannel } from './channel-rule.ts';
 import type { PostFilter } from './filters/filter.ts';
 import { bindFilter, selectMatchingHistory, selectMatchingPosts, unfiltered } from './filters/sql.ts';
 import { selectChannelHistoryOf, selectChannelPostsOf, type ChannelPostsOf } from './profile-channels.ts';
-import { publicEntriesSql, type PublicFilter } from './scope.ts';
+import { publicEntriesSql, publicVariantOf, type PublicFilter } from './scope.ts';
 import { isAuthorsHistory, isChannelsHistory, isInChannel, isOnAuthorsTimeline } from '../../visibility/timelines-sql.ts';
 
 // Each list selects entries of (place, post_id, reposted_by). `place` is the log position of the post, or of the repost, like or bookmark.
@@ -34,7 +34,7 @@ export interface ProfileFilter {
 
 /** `$3` is the viewer, or null for an anonymous one. */
 const publicTimeline = (filter: PublicFilter): List => ({
-  name: `public-timeline ${filter.scope}${filter.onlyMedia ? ' media' : ''}${filter.includesChannels ? ' channels' : ''}`,
+  name: `public-timeline ${publicVariantOf(filter)}`,
   schema: live,
   with: `${hiddenFrom('$3::uuid')},`,
   entries: (condition) => publicEntriesSql(filter, '$3::uuid', condition),
@@ -52,7 +52,6 @@ export function readPublicTimeline(
 
 /** An SQL condition on a row of `posts`: the viewer sees it on the profile of `owner`. `$5` has the filter's tags, if any. */
 function isOnProfile(viewer: UserSql, owner: UserSql, { replies, onlyMedia, tags }: ProfileFilter): string {
-  const isTopLevel = 'in_reply_to is null and not parent_unavailable';
   const isWanted = replies === 'to-self' ? `(${isTopLevel} or parent_author_id = author_id)` : replies ? 'true' : isTopLevel;
   const hasTags = tags?.length ? `tag_keys is not null and ${postTagKeys} @> $5::text[]` : 'true';
   return `author_id = ${owner} and ${isMeantFor(viewer)} and ${isWanted} and ${onlyMedia ? hasMedia : true} and ${hasTags}`;

@@ -30,7 +30,12 @@ export interface CountsOption {
 
 type PageInput = PageArguments & AtLeast;
 
-interface HomeFilterInput extends FilterInput {
+interface RepliesInput {
+  /** The default is true. */
+  readonly replies?: boolean | null;
+}
+
+interface HomeFilterInput extends FilterInput, RepliesInput {
   /** Whether to include every reply in the viewer's channels. The default is true. */
   readonly includeChannelReplies?: boolean | null;
 }
@@ -44,7 +49,7 @@ interface ChannelsInput {
   readonly includeChannels?: boolean | null;
 }
 
-interface ScopeInput extends ChannelsInput {
+interface ScopeInput extends ChannelsInput, RepliesInput {
   /** The default is `LOCAL`. */
   readonly scope?: TimelineScope | null;
 }
@@ -79,6 +84,7 @@ export async function getHomeTimeline(
 
 const homeFilterOf = (input: HomeFilterInput): HomeFilter => ({
   channelReplies: input.includeChannelReplies ?? true,
+  replies: input.replies ?? true,
   ...parseFilter(input),
 });
 
@@ -92,7 +98,9 @@ export async function getPublicTimeline(
   await waitForAtLeast(context, ['network'], input.atLeast);
   const filter = { ...filterOf(input, services), onlyMedia: input.onlyMedia };
   if (filter.scope === 'LOCAL' && !filter.onlyMedia && !filter.includesChannels)
-    return withoutMutedWords(context, 'public', range, (part) => services.timelinePages.public(viewerId, part, counts && loaders));
+    return withoutMutedWords(context, 'public', range, (part) =>
+      services.timelinePages.public(viewerId, part, counts && loaders, filter.replies),
+    );
   const { database, logId, hydration } = services;
   await hydration.attachCache(loaders);
   return withoutMutedWords(context, 'public', range, async (part) =>
@@ -101,8 +109,12 @@ export async function getPublicTimeline(
 }
 
 /** Mastodon apps ask for `ALL` by default. Without federation, they get the local timeline, which is served from memory. */
-function filterOf({ scope, includeChannels }: ScopeInput, { fediverse }: NetworkServices): PublicFilter {
-  return { scope: !scope || (scope === 'ALL' && !fediverse) ? 'LOCAL' : scope, includesChannels: includeChannels ?? false };
+function filterOf({ scope, includeChannels, replies }: ScopeInput, { fediverse }: NetworkServices): PublicFilter {
+  return {
+    scope: !scope || (scope === 'ALL' && !fediverse) ? 'LOCAL' : scope,
+    includesChannels: includeChannels ?? false,
+    replies: replies ?? true,
+  };
 }
 
 export async function getHashtagTimeline(

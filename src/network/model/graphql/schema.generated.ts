@@ -3586,6 +3586,7 @@ export interface FieldArguments {
     readonly before?: string | null;
     readonly atLeast?: Position | null;
     readonly own: boolean | null;
+    readonly replies: boolean | null;
     readonly includeChannelReplies: boolean | null;
     readonly onlyMedia: boolean | null;
     readonly topic?: string | null;
@@ -3692,6 +3693,7 @@ export interface FieldArguments {
   'Query.publicTimeline': {
     readonly scope: TimelineScope | null;
     readonly includeChannels: boolean | null;
+    readonly replies: boolean | null;
     readonly first?: number | null;
     readonly after?: string | null;
     readonly last?: number | null;
@@ -3835,12 +3837,14 @@ export interface FieldArguments {
   'Subscription.homeTimeline': {
     readonly after?: string | null;
     readonly since?: Position | null;
+    readonly replies: boolean | null;
     readonly includeChannelReplies: boolean | null;
     readonly onlyMedia: boolean | null;
     readonly topic?: string | null;
   };
   'Subscription.homeTimelineChanges': {
     readonly since?: Position | null;
+    readonly replies: boolean | null;
     readonly includeChannelReplies: boolean | null;
     readonly onlyMedia: boolean | null;
     readonly topic?: string | null;
@@ -3868,6 +3872,7 @@ export interface FieldArguments {
   'Subscription.publicTimeline': {
     readonly scope: TimelineScope | null;
     readonly includeChannels: boolean | null;
+    readonly replies: boolean | null;
     readonly after?: string | null;
     readonly since?: Position | null;
   };

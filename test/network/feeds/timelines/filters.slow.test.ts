@@ -12,10 +12,17 @@ import { createRandomNetwork } from './random-network.ts';
 interface Edge {
   readonly cursor: string;
   readonly repostedBy: object | null;
-  readonly node: { text: string; topics: string[]; media: object[]; author: { handle: string }; channel: { id: string } | null };
+  readonly node: {
+    isReply: boolean;
+    text: string;
+    topics: string[];
+    media: object[];
+    author: { handle: string };
+    channel: { id: string } | null;
+  };
 }
 
-const edge = '{ cursor repostedBy { handle } node { text topics media { id } author { handle } channel { id } } }';
+const edge = '{ cursor repostedBy { handle } node { isReply text topics media { id } author { handle } channel { id } } }';
 
 const filters = [true, false]
   .flatMap((onlyMedia) => [undefined, 'owl', '#Elk', 'book:1'].map((topic) => ({ onlyMedia, topic })))
@@ -26,6 +33,14 @@ const filters = [true, false]
       (!onlyMedia || node.media.length > 0) &&
       (!topic || node.topics.includes(topic) || node.text.includes(`#${topic.replace('#', '').toLowerCase()}`)),
   }));
+
+const withoutReplies = [{ args: '', matches: () => true }, filters[0]!, filters.at(-1)!].map(({ args, matches }) => ({
+  args: `replies: false ${args}`,
+  matches: (each: Edge) => !each.node.isReply && matches(each),
+}));
+const homeFilters = [...filters, ...withoutReplies];
+const publicFilters = withoutReplies.slice(0, 1);
+const publicScopes = ['scope: LOCAL', 'scope: ALL includeChannels: true'];
 
 /** Reads a whole list in small pages, each of which must be full and know its neighbors. `select` gets the arguments of one page. */
 async function readAll(user: Member, select: (page: string) => string, isForward = true, size = 6): Promise<Edge[]> {
@@ -70,12 +85,14 @@ describe.each([
 
     /** Each subscription under each filter must receive the matching part of what it receives without one. */
     async function checkSubscriptions(posts: number, withChanges: boolean): Promise<void> {
-      const listen = (field: (args: string) => string) =>
-        ['', ...filters.map(({ args }) => args)].map((args) => viewer.listen<Edge & { edge?: Edge }>(field(`since: "${since}" ${args}`)));
+      const listen = (tested: typeof filters, field: (args: string) => string) =>
+        ['', ...tested.map(({ args }) => args)].map((args) => viewer.listen<Edge & { edge?: Edge }>(field(`since: "${since}" ${args}`)));
       const groups = [
-        listen((args) => `homeTimeline(${replies} ${args}) ${edge}`),
-        ...(withChanges ? [listen((args) => `homeTimelineChanges(${replies} ${args}) { ... on PostAdded { edge ${edge} } }`)] : []),
-        listen((args) => `channelTimeline(id: "${channels[0]}" ${args}) ${edge}`),
+        listen(homeFilters, (args) => `homeTimeline(${replies} ${args}) ${edge}`),
+        ...(withChanges
+          ? [listen(homeFilters, (args) => `homeTimelineChanges(${replies} ${args}) { ... on PostAdded { edge ${edge} } }`)]
+          : []),
+        listen(filters, (args) => `channelTimeline(id: "${channels[0]}" ${args}) ${edge}`),
       ];
       const edgesOf = ({ entries }: (typeof groups)[0][0]) => entries.map((each) => each.edge ?? each).filter(({ node }) => node);
       const drain = async () => {
@@ -87,7 +104,7 @@ describe.each([
       await drain();
       await Promise.all(groups.flat().map((stream) => stream.stop()));
       for (const [all, ...filtered] of groups.map((streams) => streams.map(edgesOf)))
-        for (const [index, { args, matches }] of filters.entries())
+        for (const [index, { args, matches }] of homeFilters.slice(0, filtered.length).entries())
           expect(keysOf(filtered[index]!), args).toEqual(keysOf(all!.filter(matches)));
     }
 
@@ -100,9 +117,15 @@ describe.each([
     const home = (args: string) => (page: string) => `page: homeTimeline(${replies} own: ${seed % 3 > 0} ${args} ${page}) PAGE`;
     const channel = (id: string) => (args: string) => (page: string) =>
       `parent: channel(id: "${id}") { page: posts(replies: true ${args} ${page}) PAGE }`;
-    for (const list of [home, ...channels.map(channel)]) {
+    const everyone = (scope: string) => (args: string) => (page: string) => `page: publicTimeline(${scope} ${args} ${page}) PAGE`;
+    const lists = [
+      { list: home, tested: homeFilters },
+      ...channels.map((id) => ({ list: channel(id), tested: filters })),
+      ...publicScopes.map((scope) => ({ list: everyone(scope), tested: publicFilters })),
+    ];
+    for (const { list, tested } of lists) {
       const all = await readAll(viewer, list(''), true, 50);
-      for (const { args, matches } of filters)
+      for (const { args, matches } of tested)
         for (const isForward of [true, false])
           expect(keysOf(await readAll(viewer, list(args), isForward)), list(args)('')).toEqual(keysOf(all.filter(matches)));
     }
@@ -139,6 +162,59 @@ describe.each([
     });
     expect(await read('topic: "words"')).toEqual({ texts: ['#words'], usesSql: source === 'SQL' });
     expect(await read('onlyMedia: true')).toEqual({ texts: ['Photo'], usesSql: true });
+  });
+
+  test.for(publicScopes)('a public subscription with %s omits replies while it catches up, and afterwards', async (scope) => {
+    const [user, direct] = [await join(), directWrites(site.system.node)];
+    await site.system.caughtUp();
+    const since = (await user.ask('{ publicTimeline { pageInfo { position } } }')).publicTimeline.pageInfo.position;
+    const write = async (text: string) => {
+      const postId = await direct.post(user.handle, { text });
+      await direct.post(user.handle, { text: 'Reply', inReplyTo: { postId, authorId: direct.idOf(user.handle) } });
+      await site.system.caughtUp();
+    };
+    await write('Missed');
+    const streams = [true, false].map((replies) =>
+      user.listen<Edge>(`publicTimeline(${scope} since: "${since}" replies: ${replies}) ${edge}`),
+    );
+    const received = () => streams.map(({ entries }) => entries.map(({ node }) => node.text));
+    await expect.poll(received).toEqual([['Missed', 'Reply'], ['Missed']]);
+    await write('Live');
+    await direct.post(user.handle, { text: 'Last' });
+    await expect.poll(received).toEqual([
+      ['Missed', 'Reply', 'Live', 'Reply', 'Last'],
+      ['Missed', 'Live', 'Last'],
+    ]);
+    await Promise.all(streams.map((stream) => stream.stop()));
+  });
+
+  test('omitting replies needs PostgreSQL only after a long run of them, also for a viewer who follows a tag', async () => {
+    const [user, stranger, direct] = [await join(), await join(), directWrites(site.system.node)];
+    const postMany = (handle: string, post: object) =>
+      Promise.all(Array.from({ length: filteredOutMax + 1 }, () => direct.post(handle, post)));
+    await user.act('followTag', 'tag: "rare"');
+    await direct.post(user.handle, { text: 'Earlier' });
+    const postId = await direct.post(user.handle, { text: 'Question' });
+    await postMany(stranger.handle, { text: 'Noise' });
+    const query = vi.spyOn(site.system.node.readSide!.database, 'query');
+    onTestFinished(() => query.mockRestore());
+    const read = async (field: string) => {
+      await site.system.caughtUp();
+      query.mockClear();
+      const texts = textsOf(
+        (await user.ask(`{ ${field}Timeline(first: 1, replies: false) { edges { node { text } } } }`))[`${field}Timeline`],
+      );
+      return [...texts, query.mock.calls.some(([{ name }]) => name?.startsWith(`${field}-timeline`)) ? 'SQL' : 'memory'];
+    };
+    expect([await read('home'), await read('public')]).toEqual([
+      ['Question', source],
+      ['Noise', source],
+    ]);
+    await postMany(user.handle, { inReplyTo: { postId, authorId: direct.idOf(user.handle) } });
+    expect([await read('home'), await read('public')]).toEqual([
+      ['Question', 'SQL'],
+      ['Noise', 'SQL'],
+    ]);
   });
 
   test('a topic must be a topic or a hashtag', async () => {

@@ -3,6 +3,7 @@ import { site } from '../../../base/site.ts';
 import { t } from '../../../base/texts.ts';
 import { MoveSettings } from '../../federation/moves/settings.tsx';
 import { EmailDigestSettings } from '../../feeds/email-digests/settings.tsx';
+import { TimelineSettings } from '../../feeds/timelines/settings.tsx';
 import { PushSettings } from '../../feeds/web-push/settings.tsx';
 import { MutedAndBlocked } from '../../graph/blocks/settings.tsx';
 import { FilterSettingsSection } from '../../graph/filters/settings.tsx';
@@ -78,6 +79,7 @@ function DisplayPage() {
     <>
       <Appearance />
       <Language />
+      <TimelineSettings />
       <FollowEveryoneSetting />
       <Shortcuts />
     </>

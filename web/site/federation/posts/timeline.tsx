@@ -1,13 +1,12 @@
-import { publicPostsSubscription, publicTimelineQuery } from '../../feeds/timelines/operations.generated.ts';
 import { t } from '../../../base/texts.ts';
 import { CommunityHeader } from '../../components/community-header.tsx';
 import { Empty } from '../../components/empty.tsx';
 import { TimelineView } from '../../feeds/timelines/timeline-view.tsx';
-import { getTimeline } from '../../feeds/timelines/timeline.ts';
+import { publicTimeline } from '../../feeds/timelines/timeline.ts';
 import './timeline.css';
 
 export function FederatedTimeline() {
-  const timeline = getTimeline('fediverse', { query: publicTimelineQuery, live: publicPostsSubscription, variables: { scope: 'ALL' } });
+  const timeline = publicTimeline('ALL');
   return (
     <>
       <CommunityHeader />

@@ -36,8 +36,9 @@ export type HomeQuery = {
   };
 };
 export const homeQuery = (
-  "query($first:Int$after:String$atLeast:Position){page:homeTimeline(first:$first after:$after atLeast:$atLeast){...GroupedEdges grouped{startsGroup foldedIds node{...Post threadActivity(onlyInChannels:true){replyCount isLocked}}}pageInfo{...PageInfo}}}" + groupedEdgesFragment + postFragment + pageInfoFragment + postContentFragment + authorFragment + mediaFragment
+  "query($replies:Boolean$first:Int$after:String$atLeast:Position){page:homeTimeline(replies:$replies first:$first after:$after atLeast:$atLeast){...GroupedEdges grouped{startsGroup foldedIds node{...Post threadActivity(onlyInChannels:true){replyCount isLocked}}}pageInfo{...PageInfo}}}" + groupedEdgesFragment + postFragment + pageInfoFragment + postContentFragment + authorFragment + mediaFragment
 ) as Operation<HomeQuery, {
+  readonly replies?: boolean | null;
   readonly first?: number | null;
   readonly after?: string | null;
   readonly atLeast?: string | null;
@@ -54,10 +55,11 @@ export type PublicTimelineQuery = {
   };
 };
 export const publicTimelineQuery = (
-  "query($scope:TimelineScope$channels:Boolean$first:Int$after:String$atLeast:Position){page:publicTimeline(scope:$scope includeChannels:$channels first:$first after:$after atLeast:$atLeast){...GroupedEdges grouped(publicOnly:true){startsGroup foldedIds node{...Post}}pageInfo{...PageInfo}}}" + groupedEdgesFragment + postFragment + pageInfoFragment + postContentFragment + authorFragment + mediaFragment
+  "query($scope:TimelineScope$channels:Boolean$replies:Boolean$first:Int$after:String$atLeast:Position){page:publicTimeline(scope:$scope includeChannels:$channels replies:$replies first:$first after:$after atLeast:$atLeast){...GroupedEdges grouped(publicOnly:true){startsGroup foldedIds node{...Post}}pageInfo{...PageInfo}}}" + groupedEdgesFragment + postFragment + pageInfoFragment + postContentFragment + authorFragment + mediaFragment
 ) as Operation<PublicTimelineQuery, {
   readonly scope?: TimelineScope | null;
   readonly channels?: boolean | null;
+  readonly replies?: boolean | null;
   readonly first?: number | null;
   readonly after?: string | null;
   readonly atLeast?: string | null;
@@ -93,15 +95,16 @@ export type HomeChangesSubscription = {
   } | { readonly position: string } | { readonly position: string; readonly cursor: string; readonly id: string };
 };
 export const homeChangesSubscription = (
-  "subscription($since:Position){change:homeTimelineChanges(since:$since){...on PostAdded{position edge{cursor repostedBy{handle name}node{...Post}}}...on PostRemoved{position cursor id}...on TimelineReset{position}}}" + postFragment + postContentFragment + authorFragment + mediaFragment
-) as Operation<HomeChangesSubscription, { readonly since?: string | null }>;
+  "subscription($replies:Boolean$since:Position){change:homeTimelineChanges(replies:$replies since:$since){...on PostAdded{position edge{cursor repostedBy{handle name}node{...Post}}}...on PostRemoved{position cursor id}...on TimelineReset{position}}}" + postFragment + postContentFragment + authorFragment + mediaFragment
+) as Operation<HomeChangesSubscription, { readonly replies?: boolean | null; readonly since?: string | null }>;
 
 export type PublicPostsSubscription = { readonly edge: { readonly cursor: string; readonly node: Post } };
 export const publicPostsSubscription = (
-  "subscription($scope:TimelineScope$channels:Boolean$after:String$since:Position){edge:publicTimeline(scope:$scope includeChannels:$channels after:$after since:$since){cursor node{...Post}}}" + postFragment + postContentFragment + authorFragment + mediaFragment
+  "subscription($scope:TimelineScope$channels:Boolean$replies:Boolean$after:String$since:Position){edge:publicTimeline(scope:$scope includeChannels:$channels replies:$replies after:$after since:$since){cursor node{...Post}}}" + postFragment + postContentFragment + authorFragment + mediaFragment
 ) as Operation<PublicPostsSubscription, {
   readonly scope?: TimelineScope | null;
   readonly channels?: boolean | null;
+  readonly replies?: boolean | null;
   readonly after?: string | null;
   readonly since?: string | null;
 }>;

@@ -4,6 +4,7 @@ import { lazy } from '../../../ui/lazy.tsx';
 import { Spinner } from '../../../ui/spinner.tsx';
 import { outbox } from '../../model/outbox.ts';
 import { publicTimeline, getTimeline, type Timeline } from './timeline.ts';
+import { showsReplies } from './preference.ts';
 import { deletedChannels, restoredChannels } from '../../model/unread.ts';
 import { CommunityHeader } from '../../components/community-header.tsx';
 import { PageHeader } from '../../components/page-header.tsx';
@@ -37,7 +38,8 @@ const SuggestedChannels = lazy(async () => (await import('../../content/channels
 const PushOffer = lazy(async () => (await import('../web-push/offer.tsx')).PushOffer, { hideSpinner: true });
 
 export function Home() {
-  const timeline = getTimeline('home', { query: homeQuery, live: homeChangesSubscription });
+  const replies = showsReplies.peek();
+  const timeline = getTimeline(`home ${replies}`, { query: homeQuery, live: homeChangesSubscription, variables: { replies } });
   const showsEmptyState = useEmptyState(timeline);
   const [isPromptSettled, setPromptSettled] = useState(false);
   const isReady = useReady(timeline, isPromptSettled);

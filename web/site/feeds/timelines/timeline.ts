@@ -2,6 +2,7 @@ import { batch, computed, signal, type ReadonlySignal } from '@preact/signals';
 import { subscribe } from '../../../base/live.ts';
 import { isSmallCommunity, site } from '../../../base/site.ts';
 import { buildRows, createThreadFinder, type Entry, type Member, type Row } from './rows.ts';
+import { showsReplies } from './preference.ts';
 import { cachedView } from '../../navigation/view-cache.ts';
 import { refreshPost, storePost, cachedPost } from '../../model/posts.ts';
 import type { WithVariables, Operation } from '../../../base/operation.ts';
@@ -55,11 +56,12 @@ export function getTimeline<Variables extends PageVariables>(name: string, sourc
   return cachedView(`timeline ${name}`, () => createTimeline(source));
 }
 
-export function publicTimeline(): Timeline {
-  return getTimeline('everyone', {
+export function publicTimeline(scope?: 'ALL'): Timeline {
+  const replies = showsReplies.peek();
+  return getTimeline(`everyone ${scope} ${replies}`, {
     query: publicTimelineQuery,
     live: publicPostsSubscription,
-    variables: { channels: isSmallCommunity.peek() },
+    variables: { replies, ...(scope ? { scope } : { channels: isSmallCommunity.peek() }) },
   });
 }
 

@@ -1,30 +1,34 @@
 import { splitCondition } from '../../../../projections/pages.ts';
-import { hasMedia } from '../../../content/posts/tables.ts';
+import { hasMedia, isTopLevel } from '../../../content/posts/tables.ts';
 import { postTagKeys } from '../../../content/posts/tagged-sql.ts';
 import { live } from '../../../model/sql/live-schema.ts';
 import type { PostFilter } from './filter.ts';
 import { mediaTag } from './tables.ts';
 
-// The sources of a timeline under a filter. Each reads an index that has only matching entries, so a rare filter costs no more than a common
-// one. The caller supplies the viewer's rules as `shows`, a condition on the row `posts`. `condition` may end with ORDER BY and LIMIT.
+// The sources of a timeline under a filter. Each reads an index that has only the entries with the media or tag, so a rare filter costs no
+// more than a common one. The caller supplies the viewer's rules as `shows`, a condition on the row `posts`.
+// `condition` may end with ORDER BY and LIMIT.
 
 /** A `PostFilter` in one statement. */
 export interface FilterSql {
   /** Distinguishes the prepared statements. */
   readonly variant: string;
   readonly onlyMedia: boolean;
+  /** A condition on the row `posts`. */
+  readonly repliesSql: string;
   /** The parameter that has the tag's key. */
   readonly tagSql?: string;
   readonly values: readonly string[];
 }
 
-export const unfiltered: FilterSql = { variant: '', onlyMedia: false, values: [] };
+export const unfiltered: FilterSql = { variant: '', onlyMedia: false, repliesSql: 'true', values: [] };
 
 /** `values` must be bound from the parameter with this number onward. */
-export function bindFilter({ onlyMedia = false, tag }: PostFilter, parameter: number): FilterSql {
-  const variant = onlyMedia ? ' media' : '';
-  if (tag === undefined) return { variant, onlyMedia, values: [] };
-  return { variant: `${variant} tag`, onlyMedia, tagSql: `$${parameter}::text`, values: [tag] };
+export function bindFilter({ onlyMedia = false, tag, replies = true }: PostFilter, parameter: number): FilterSql {
+  const variant = `${onlyMedia ? ' media' : ''}${replies ? '' : ' top'}`;
+  const repliesSql = replies ? 'true' : isTopLevel;
+  if (tag === undefined) return { variant, onlyMedia, repliesSql, values: [] };
+  return { variant: `${variant} tag`, onlyMedia, repliesSql, tagSql: `$${parameter}::text`, values: [tag] };
 }
 
 /** The posts of one user or channel. */
@@ -37,8 +41,8 @@ interface OwnerPosts {
 }
 
 /** A condition on the row `posts`, for a short list that has no index. */
-export const matchesFilterSql = ({ onlyMedia, tagSql }: FilterSql): string =>
-  `${onlyMedia ? hasMedia : true} and ${tagSql ? `${tagSql} = any(${postTagKeys})` : true}`;
+export const matchesFilterSql = ({ onlyMedia, repliesSql, tagSql }: FilterSql): string =>
+  `${repliesSql} and ${onlyMedia ? hasMedia : true} and ${tagSql ? `${tagSql} = any(${postTagKeys})` : true}`;
 
 /** Selects entries (place, post_id, reposted_by). */
 export const selectMatchingPosts = (filter: FilterSql, posts: OwnerPosts, condition: string): string =>
@@ -48,7 +52,9 @@ export const selectMatchingPosts = (filter: FilterSql, posts: OwnerPosts, condit
 export const selectMatchingHistory = (filter: FilterSql, posts: OwnerPosts, condition: string): string =>
   `select place, ${postsFrom(filter, posts, 'history', 'created_at')} and ${condition}`;
 
-function postsFrom({ onlyMedia, tagSql }: FilterSql, { owner, shows, onlyIf = 'true' }: OwnerPosts, part: string, column: string): string {
+function postsFrom({ onlyMedia, repliesSql, tagSql }: FilterSql, posts: OwnerPosts, part: string, column: string): string {
+  const { owner, onlyIf = 'true' } = posts;
+  const shows = `${repliesSql} and ${posts.shows}`;
   if (!tagSql) return `id as post_id, ${column} from ${live}.posts where ${onlyIf} and ${onlyMedia ? hasMedia : true} and ${shows}`;
   return `post_id, ${column} from ${live}.owner_tags
     where ${onlyIf} and owner_id = ${owner} and tag = ${tagSql} and ${part} and ${onlyMedia ? 'has_media' : true} and ${postPasses(shows)}`;
@@ -57,8 +63,9 @@ function postsFrom({ onlyMedia, tagSql }: FilterSql, { owner, shows, onlyIf = 't
 const postPasses = (shows: string): string => `exists (select from ${live}.posts where posts.id = post_id and ${shows} offset 0)`;
 
 /** Selects the entries for the reposts of `owner`. `shows` may also use `reacted_at`. */
-export function selectMatchingReposts({ onlyMedia, tagSql }: FilterSql, posts: OwnerPosts, condition: string): string {
-  const { owner, shows, onlyIf = 'true' } = posts;
+export function selectMatchingReposts({ onlyMedia, repliesSql, tagSql }: FilterSql, posts: OwnerPosts, condition: string): string {
+  const { owner, onlyIf = 'true' } = posts;
+  const shows = `${repliesSql} and ${posts.shows}`;
   const matching =
     onlyMedia || tagSql
       ? `${live}.repost_tags where tag = ${tagSql ?? `'${mediaTag}'`} and ${onlyMedia ? 'has_media' : true} and ${postPasses(shows)}`

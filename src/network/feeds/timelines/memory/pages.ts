@@ -1,6 +1,6 @@
 import type { UserId } from '../../../../events/ids.ts';
 import type { HomeFilter } from '../home.ts';
-import { isFiltered, matchesFilter } from '../filters/filter.ts';
+import { filtersContent, isFiltered, matchesFilter, type PostFilter } from '../filters/filter.ts';
 import type { ProfileFilter } from '../queries.ts';
 import type { PageRange } from '../../../../projections/pages.ts';
 import { showsByFollowedTag, showsInHome, showsOnProfile, type TimelineView } from '../rules.ts';
@@ -26,15 +26,20 @@ export function homePage(index: TimelineIndex, viewer: UserId, filter: HomeFilte
   const view = homeView(index, viewer, channelReplies);
   const shows = (entry: Entry) => hasActiveOwner(index, entry) && showsInHome(view, entry, authorState(index, entry));
   const isWanted = own ? shows : (entry: Entry) => shows(entry) && !(entry.row.channel && entry.row.author.id === viewer);
-  const narrow = (rule: EntryFilter) => (isFiltered(filter) ? (entry: Entry) => matchesFilter(filter, entry) && rule(entry) : rule);
-  const bounded = isFiltered(filter) ? { ...range, rejectedMax: filteredOutMax } : range;
-  const page = mergePage(index.entries, homeOwners(index, viewer, own), narrow(isWanted), bounded);
+  const page = mergePage(index.entries, homeOwners(index, viewer, own), narrow(filter, isWanted), bound(filter, range));
   const tags = index.relations.tags.get(viewer);
   if (page === undefined || tags.size === 0) return page;
   const isAdded = (entry: Entry) =>
     showsByFollowedTag(view, entry, authorState(index, entry), tags) && !(view.owners.has(entry.ownerId) && shows(entry));
-  return withPublicPosts(page, index, narrow(isAdded), bounded);
+  // Followed tags reject most public posts anyway, so omitting replies is no reason to give up on them.
+  return withPublicPosts(page, index, narrow(filter, isAdded), filtersContent(filter) ? bound(filter, range) : range);
 }
+
+const narrow = (filter: PostFilter, rule: EntryFilter): EntryFilter =>
+  isFiltered(filter) ? (entry) => matchesFilter(filter, entry) && rule(entry) : rule;
+
+const bound = (filter: PostFilter, range: IndexedRange): IndexedRange =>
+  isFiltered(filter) ? { ...range, rejectedMax: filteredOutMax } : range;
 
 function withPublicPosts(page: IndexedPage, index: TimelineIndex, shows: EntryFilter, range: IndexedRange): IndexedPage | undefined {
   // A full page cannot gain entries that are older than its last one.
@@ -84,10 +89,15 @@ export function profilePage(
   return mayReachHistory ? undefined : page;
 }
 
-export function publicPage(index: TimelineIndex, viewer: UserId | null, range: IndexedRange): IndexedPage | undefined {
+export function publicPage(
+  index: TimelineIndex,
+  viewer: UserId | null,
+  range: IndexedRange,
+  filter: PostFilter = {},
+): IndexedPage | undefined {
   const view = index.relations.viewer(viewer);
   const shows = (entry: Entry) => !entry.row.remote && isListedFor(view, entry, authorState(index, entry));
-  return mergePage(index.publicEntries, Int32Array.of(publicOwner), shows, range);
+  return mergePage(index.publicEntries, Int32Array.of(publicOwner), narrow(filter, shows), bound(filter, range));
 }
 
 function homeView({ relations }: TimelineIndex, viewerId: UserId, channelReplies = false): TimelineView {

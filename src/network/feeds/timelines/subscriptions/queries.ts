@@ -11,7 +11,7 @@ import { entryRows, type EntryColumns } from '../../../model/rows/entry-row.ts';
 import { live } from '../../../model/sql/live-schema.ts';
 import { isListedFor } from '../../../visibility/sql.ts';
 import { mentionsColumn, resolvedPost, type MentionsColumn, type ResolvedPost } from '../../../model/rows/resolved-post.ts';
-import { publicEntriesSql, type PublicFilter } from '../scope.ts';
+import { publicEntriesSql, publicVariantOf, type PublicFilter } from '../scope.ts';
 import { selectTaggedInChannels } from '../channel-hashtags.ts';
 import { timelineOwner, outsideChannels } from '../tables.ts';
 import { channelEntriesSql, profileEntriesSql } from '../queries.ts';
@@ -123,7 +123,7 @@ const channelTimeline = (filter: FilterSql): CatchUpQuery => ({
 });
 
 const publicTimeline = (filter: PublicFilter): CatchUpQuery => ({
-  name: `public-hand-over ${filter.scope}${filter.includesChannels ? ' channels' : ''}`,
+  name: `public-hand-over ${publicVariantOf(filter)}`,
   with: hiddenFrom('$1::uuid'),
   entries: publicEntriesSql(filter, '$1::uuid', afterCursor),
 });

@@ -7,7 +7,7 @@ import type { FeedItem } from '../../../model/live/feed-item.ts';
 import type { ListId } from '../../lists/events.ts';
 import type { NotificationKind } from '../../notifications/notification.ts';
 import { isListedFor } from '../../../visibility/policy.ts';
-import { isInScope, type PublicFilter } from '../scope.ts';
+import { isInScope, publicVariantOf, type PublicFilter } from '../scope.ts';
 import type { Entry } from '../entry.ts';
 import { isFiltered, matchesFilter, type PostFilter } from '../filters/filter.ts';
 
@@ -24,7 +24,7 @@ type TimelineSource =
   | PublicTimeline
   | { readonly kind: 'notifications'; readonly viewerId: UserId; readonly kinds: readonly NotificationKind[] };
 
-interface PublicTimeline extends Pick<PublicFilter, 'scope' | 'includesChannels'> {
+interface PublicTimeline extends Pick<PublicFilter, 'scope' | 'replies' | 'includesChannels'> {
   readonly kind: 'public';
   readonly tag: string | null;
   readonly viewerId: UserId | null;
@@ -65,9 +65,10 @@ export function shows({ timeline, view }: Pick<Audience, 'timeline' | 'view'>, {
   return view.tags !== undefined && showsByFollowedTag(view, entry, authorState, view.tags);
 }
 
-function belongsIn({ tag, scope, includesChannels }: PublicTimeline, entry: Entry): boolean {
+function belongsIn({ tag, scope, replies, includesChannels }: PublicTimeline, entry: Entry): boolean {
   const { channel, inReplyTo } = entry.row;
   if (channel !== undefined && !includesChannels) return false;
+  if (!matchesFilter({ replies }, entry)) return false;
   if (tag !== null) return entry.tagKeys.includes(tag);
   return isInScope(entry.row, scope) && (channel === undefined || (channel.open === true && inReplyTo === null));
 }
@@ -89,12 +90,12 @@ export function timelineKey(timeline: Timeline): string {
     kind === 'user'
       ? `${timeline.ownerId}${timeline.includesChannels ? ' channels' : ''}`
       : kind === 'public'
-        ? `${timeline.scope} ${timeline.tag ?? ''}${timeline.includesChannels ? ' channels' : ''}`
+        ? `${publicVariantOf(timeline)} #${timeline.tag ?? ''}`
         : kind === 'list'
           ? timeline.listId
           : 'channelReplies' in timeline && timeline.channelReplies
             ? 'replies'
             : null;
-  const variant = filter && isFiltered(filter) ? ` ${filter.onlyMedia === true} ${filter.tag ?? ''}` : '';
+  const variant = filter && isFiltered(filter) ? ` ${filter.onlyMedia === true} ${filter.replies !== false} ${filter.tag ?? ''}` : '';
   return `${kind}/${subject ?? ''}/${viewerId ?? ''}${variant}`;
 }
