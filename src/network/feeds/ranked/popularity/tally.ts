@@ -38,8 +38,13 @@ const insertReactions = (condition: string): string => `insert into schema.uncou
 
 const restrictedAmong = `array(${selectRestricted('user_id = any($1::uuid[])')})`;
 
-/** `$1` has the users who reacted, and `$2` the posts. */
-const addNewSql = insertReactions(`user_id = any(${restrictedAmong}) and post_id = any($2::uuid[])`);
+const selectOwn = (table: string, isRepost: boolean): string =>
+  `select post_id, user_id, ${isRepost}, place from schema.${table} where (user_id, post_id) = (reactor, post)`;
+
+/** `$1` has the users who reacted, and `$2` their posts. Each pair is looked up by its key, or PostgreSQL may read all of a post's likes. */
+const addNewSql = `insert into schema.uncounted_reactions select own.* from unnest($1::uuid[], $2::uuid[]) as reaction (reactor, post),
+    lateral (${selectOwn('likes', false)} union all ${selectOwn('reposts', true)} offset 0) own
+  where reactor = any(${restrictedAmong}) on conflict do nothing`;
 
 /** `$1` has the users whose status changed. */
 const followStatusSql = `with lifted as (delete from schema.uncounted_reactions where user_id = any($1::uuid[]) and user_id <> all(${restrictedAmong}))
