@@ -77,9 +77,10 @@ function describeChanges(type: EventType, tables: readonly Table[]): string[] {
   const handledIn = (part: 'addedBy' | 'changedBy' | 'removedBy') => tables.filter((each) => each[part]?.[type] !== undefined);
   const [added, removed] = [handledIn('addedBy'), handledIn('removedBy')];
   const counters = collectCounts([...added, ...removed]).map(({ target }) => target);
+  const totals = [...added, ...removed].flatMap(({ totaledIn }) => totaledIn?.table ?? []);
   return [
     ...describeList('Adds to', namesOf(added)),
-    ...describeList('Updates', [...namesOf(handledIn('changedBy')), ...counters]),
+    ...describeList('Updates', [...namesOf(handledIn('changedBy')), ...counters, ...totals]),
     ...describeList('Removes from', namesOf(removed)),
   ];
 }

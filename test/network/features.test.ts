@@ -67,7 +67,8 @@ describe('the account deletion policy', () => {
   it.for(tables.filter(({ onAccountDeletion: policy }) => typeof policy === 'string'))('of $name is backed by event handlers', (table) => {
     const expected = table.onAccountDeletion === 'in-batches' ? /^(?:PostDeleted|UserUn\w+)$/ : /^AccountDeleted$/;
     const hooks = features.flatMap((feature) => (feature.tables?.includes(table) && feature.afterBatch) || []);
-    const handled = [...Object.keys({ ...table.removedBy, ...table.changedBy }), ...hooks.flatMap(({ after }) => after)];
+    const source = tables.find(({ totaledIn }) => totaledIn?.table === table.name) ?? table;
+    const handled = [...Object.keys({ ...source.removedBy, ...source.changedBy }), ...hooks.flatMap(({ after }) => after)];
     expect(handled).toContainEqual(expect.stringMatching(expected));
   });
 

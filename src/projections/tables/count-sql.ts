@@ -1,4 +1,5 @@
 import type { Table } from './table.ts';
+import { totalingSql } from './total-sql.ts';
 
 /** One `countedIn` entry: each row of `table` increments `target.column` in the row whose id is in the column `by`. */
 export interface Count {
@@ -20,17 +21,25 @@ export function collectCounts(tables: readonly Table[]): Count[] {
 }
 
 /**
- * Adjusts counters by the rows that `change` actually inserts (+) or deletes (-), so that reapplying an event does not count it twice. `cte`
+ * Adjusts counters and totals by the rows that `change` actually inserts (+) or deletes (-), so that reapplying an event does not count it twice. `cte`
  * is a further common table expression for the same statement.
  */
-export function countingSql(change: string, counts: readonly Count[], sign: '+' | '-', cte?: string): string {
-  if (counts.length === 0) return cte === undefined ? change : `with ${cte} ${change}`;
-  const hasCondition = counts.some(({ where }) => where !== 'true');
-  const columns = [...new Set(counts.map(({ table, by }) => `${table}.${hasCondition ? '*' : by}`))].join(', ');
+export function countingSql(
+  change: string,
+  { name, totaledIn: totals }: Table,
+  allCounts: readonly Count[],
+  sign: '+' | '-',
+  cte?: string,
+): string {
+  const counts = allCounts.filter(({ table }) => table === name);
+  if (counts.length === 0 && totals === undefined) return cte === undefined ? change : `with ${cte} ${change}`;
+  const needed = counts.some(({ where }) => where !== 'true') ? ['*'] : [...counts.map(({ by }) => by), ...(totals?.by ?? [])];
+  const columns = [...new Set(needed)].map((column) => `${name}.${column}`).join(', ');
   const updates = byTarget(counts).map(([target, targetCounts]) => {
     const set = targetCounts.map(({ column }) => `${column} = ${target}.${column} ${sign} counts.${column}`);
     return `count_in_${target} as (update schema.${target} set ${set.join(', ')} from (${sumSql(targetCounts, () => 'changed')}) counts where ${target}.id = counts.id)`;
   });
+  if (totals) updates.push(totalingSql(totals, sign));
   return `with ${cte === undefined ? '' : `${cte}, `}changed as (${change} returning ${columns}), ${updates.join(', ')} select`;
 }
 

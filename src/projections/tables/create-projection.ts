@@ -7,6 +7,7 @@ import { completeSql, createAppend } from './append-rows.ts';
 import { countAllSql, collectCounts } from './count-sql.ts';
 import { writeRows, type StatementText } from './table-sql.ts';
 import { toTableSql, type RowChanges, type Table } from './table.ts';
+import { totalAllSql } from './total-sql.ts';
 import type { EventType } from '../../events/event-types.ts';
 import { createRowFold, type RowFold } from './row-fold.ts';
 import { HiddenRows, type Hiding, hiddenTableOf } from './hidden-rows.ts';
@@ -99,6 +100,7 @@ function startLoad(
       ...tables.flatMap(completeSql),
       ...(hiddenRows?.afterLoad() ?? []),
       ...countAllSql(collectCounts(tables)),
+      ...tables.flatMap(totalAllSql),
       ...afterBatch.map(({ afterLoad }) => afterLoad),
     ],
   };

@@ -96,12 +96,7 @@ function hideSql(table: Table, list: string, isListed: string, counts: readonly 
   if (ended !== undefined)
     return `update schema.${name} set ${ended} = ${place} where ${isHidden} and ${ended} is null and place < ${place}`;
   const copy = `insert into schema.hidden_${name} select ${storedColumns(table).join(', ')} from schema.${name} where ${isHidden}`;
-  return countingSql(
-    `delete from schema.${name} where ${isHidden}`,
-    countsOf(table, counts),
-    '-',
-    `moved as (${copy} on conflict do nothing)`,
-  );
+  return countingSql(`delete from schema.${name} where ${isHidden}`, table, counts, '-', `moved as (${copy} on conflict do nothing)`);
 }
 
 function unhideSql(table: Table, list: string, isListed: string, counts: readonly Count[]): string {
@@ -113,12 +108,10 @@ function unhideSql(table: Table, list: string, isListed: string, counts: readonl
   const { counted, amounts } = initialCounters(table, counts);
   const insert = `insert into schema.${name} (${[...columns, ...counted].join(', ')})
     select ${[...columns, ...amounts].join(', ')} from moved new on conflict do nothing`;
-  return countingSql(insert, countsOf(table, counts), '+', `moved as (delete from schema.hidden_${name} where ${isHidden} returning *)`);
+  return countingSql(insert, table, counts, '+', `moved as (delete from schema.hidden_${name} where ${isHidden} returning *)`);
 }
 
 const hiddenAtSql = ({ name, hiding }: Table, list: string): string =>
   `(select list.place from schema.${list} list where list.id = ${name}.${hiding!.by})`;
 
 const storedColumns = ({ columns }: Table): string[] => Object.keys(columns).filter((column) => columns[column] !== 'count');
-
-const countsOf = ({ name }: Table, counts: readonly Count[]): Count[] => counts.filter(({ table }) => table === name);

@@ -2,6 +2,7 @@ import { plainArray, textArray, type Write } from '../postgres/database.ts';
 import type { SchemaName } from '../projection.ts';
 import type { Row, RowChanges, Table } from './table.ts';
 import { countingSql, type Count } from './count-sql.ts';
+import { retotalingSql } from './total-sql.ts';
 
 type Columns = readonly string[];
 
@@ -28,8 +29,10 @@ export function writeRows(
   texts?: Map<string, StatementText>,
 ): Write[] {
   // A connection may run both variants, so their prepared statements need different names.
-  const [add, remove] = counts === undefined ? ['load', 'unload'] : ['add', 'remove'];
-  const counted = (sql: string, sign: '+' | '-') => countingSql(sql, counts?.filter((count) => count.table === table.name) ?? [], sign);
+  const [add, remove, change] = counts === undefined ? ['load', 'unload', 'reload'] : ['add', 'remove', 'change'];
+  const counted = (sql: string, sign: '+' | '-') => (counts ? countingSql(sql, table, counts, sign) : sql);
+  const update = (columns: Columns) =>
+    counts && table.totaledIn ? retotalingSql(changeSql(table, columns), table.name, table.totaledIn) : changeSql(table, columns);
   const removal = (columns: Columns) =>
     counted(removeSql(table, columns, `${unnestSql(table, columns)} as gone (${columns.join(', ')})`), '-');
   const insert = (columns: Columns) =>
@@ -46,7 +49,7 @@ export function writeRows(
   return [
     ...rowSets(changes.removed).map(toStatement(remove, removal)),
     ...addedSet(table, changes.added).map(toStatement(add, insert)),
-    ...rowSets(withoutUpserted(table, changes)).map(toStatement('change', (columns) => changeSql(table, columns))),
+    ...rowSets(withoutUpserted(table, changes)).map(toStatement(change, update)),
   ];
 }
 

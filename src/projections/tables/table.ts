@@ -54,6 +54,12 @@ export interface Table<Columns extends ColumnTypes = ColumnTypes, Whole = Row, P
    */
   readonly countedIn?: Readonly<Record<`${string}.${string}`, CountedBy<keyof Columns & string>>>;
   /**
+   * Maintains a table with the number of rows for each combination of the columns `by`, which `changedBy` may change. That table has `by` as
+   * its key, the column `total`, and no events. It has no row with a total of 0, and rows with a null in `by` are not counted.
+   * This table needs a key of several columns, and cannot have `upserts` or `hiding`.
+   */
+  readonly totaledIn?: Totals<keyof Columns & string>;
+  /**
    * Set this for a large table whose events never insert a duplicate key. A replay then inserts without conflict checks, and builds the
    * keys and indexes at the end, which halves its time.
    */
@@ -71,6 +77,11 @@ export interface RowHiding<Column extends string = string> {
   readonly alsoWrittenBy?: readonly EventType[];
   /** Other columns by which hidden rows are looked up. */
   readonly indexed?: readonly Column[];
+}
+
+export interface Totals<Column extends string = string> {
+  readonly table: string;
+  readonly by: readonly Column[];
 }
 
 type CountedBy<Column> = Column | { readonly by: Column; readonly where: string };

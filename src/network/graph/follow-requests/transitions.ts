@@ -40,7 +40,7 @@ const isPending = `(exists (select from schema.locks where user_id = wanted.foll
 
 /** Builds a statement that applies `change` to `follows`, using the rows of the CTE `moved`, and updates the users' counts. */
 function withCounts(moved: string, change: string, sign: '+' | '-'): string {
-  return countingSql(change, collectCounts([follows]), sign).replace('with', () => `with ${moved},`);
+  return countingSql(change, follows, collectCounts([follows]), sign).replace('with', () => `with ${moved},`);
 }
 
 const demoteFollows = (condition: string) =>
