@@ -137,7 +137,7 @@ interface EventData {
     /** The user who followed, or sent the request. */
     readonly followerId: string;
   };
-  /** The user liked a post. It has no effect if they already like it, or if the post is deleted. */
+  /** The user liked a post, or changed the emoji of their like. A user has at most one like per post. It has no effect if the post is deleted. */
   'like.created': {
     /** The id of the post. */
     readonly postId: string;
@@ -147,6 +147,8 @@ interface EventData {
     readonly originalTime?: string;
     /** The channel that the post is in, if any. It is also absent from migrated events, and from those written before the upgrade to 0.6.0. */
     readonly channelId?: string;
+    /** The emoji that the user chose. Without it, a new like is ❤️, and an existing one keeps its emoji. */
+    readonly emoji?: string;
   };
   /** The user removed their like, if there was one. */
   'like.deleted': {

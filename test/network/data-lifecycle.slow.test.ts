@@ -65,6 +65,7 @@ const otherSystemEvents: readonly [stream: string, event: DomainEvent][] = [
   [coverSetting.stream, { type: 'SiteCoverChanged', cover: null }],
   [accentSetting.stream, { type: 'SiteAccentChanged', color: '#b4552b' }],
   [smallCommunity.stream, { type: 'SmallCommunitySet', on: true }],
+  ['reaction-emojis', { type: 'ReactionEmojisSet', emojis: ['👍', '🐦'] }],
   ['handle-changes', { type: 'HandleChangesSet', allowed: false }],
   ['default-channels', { type: 'DefaultChannelsSet', channelIds: [] }],
   [postLength.stream, { type: 'PostLengthSet', length: 2_000 }],

@@ -23,6 +23,7 @@ const withResolvedNames = [
   'CorrectPost',
 ];
 const newFields: Readonly<Record<string, Command>> = {
+  'LikePost.emoji': { type: 'LikePost', emoji: '👍' } as Command,
   ...Object.fromEntries(
     withResolvedNames.flatMap((type) =>
       [0, 1].map((at) => [

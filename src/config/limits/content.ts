@@ -24,6 +24,8 @@ export const contentLimits = {
    * four bytes.
    */
   historyPostBytesMax: 128 * 1024,
+  /** Emoji that a site can offer as reactions, including the heart. */
+  reactionEmojisMax: 20,
   /** Users that a post can mention in `mentions`. As many are recognized in its text. */
   mentionsMax: 50,
   /** Notifications beyond the read marker that a user can mark as read one by one. After that, the marker moves up to the oldest of them. */

@@ -3,7 +3,7 @@ import type { PostId } from './values/post-id.ts';
 import type { UserId } from '../../events/ids.ts';
 import { comparePositions, type Position } from '../../events/position.ts';
 import { FlagLoader } from './loaders/flag-loader.ts';
-import type { ViewerReactions, Relation } from './rows/viewer-state.ts';
+import type { ViewerMarks, ViewerReactions, Relation } from './rows/viewer-state.ts';
 import type { PostRow } from './rows/post-row.ts';
 import type { UserRow } from './rows/user-row.ts';
 import { when, type MaybePromise } from '../../platform/maybe-promise.ts';
@@ -65,6 +65,12 @@ export class Loaders {
     return viewer?.hasPost(name, post) ?? this.reactions.flag(post.id, name);
   }
 
+  /** See `ViewerMarks.emoji`. */
+  shownEmoji(post: PostRow): MaybePromise<string | null> {
+    const viewer = this.cachedViewer;
+    return viewer instanceof Promise ? viewer.then((row) => this.#emojiOf(row, post)) : this.#emojiOf(viewer, post);
+  }
+
   get users(): DataLoader<UserId, UserRow | null> {
     return this.once('users', () => new DataLoader((ids) => this.#readModel.usersById(ids)));
   }
@@ -79,7 +85,7 @@ export class Loaders {
   }
 
   /** The viewer's reactions to a post. Requires a logged-in viewer. */
-  get reactions(): FlagLoader<PostId, ViewerReactions> {
+  get reactions(): FlagLoader<PostId, ViewerMarks> {
     return this.once('reactions', () => new FlagLoader((posts) => this.#readModel.reactions(this.#viewer(), posts)));
   }
 
@@ -115,6 +121,11 @@ export class Loaders {
 
   async #awaitReaction(viewer: Promise<CachedViewer>, post: PostRow, name: keyof ViewerReactions): Promise<boolean> {
     return (await viewer).hasPost(name, post) ?? this.reactions.flag(post.id, name);
+  }
+
+  #emojiOf(viewer: CachedViewer | undefined, { id }: PostRow): MaybePromise<string | null> {
+    const cached = viewer?.emojiOf(id);
+    return cached === undefined ? this.reactions.flag(id, 'emoji') : cached;
   }
 
   #awaitRelation(cached: Promise<boolean | undefined> | undefined, other: UserId, name: keyof Relation): MaybePromise<boolean> {

@@ -20,7 +20,7 @@ const kinds: readonly (readonly [FaultKind, readonly string[]])[] = [
   ['follows', ['follows', 'follow_requests']],
   ['posts', ['posts']],
   ['reports', ['reports']],
-  ['marks', ['likes', 'reposts', 'bookmarks', 'hashtags', 'blocks', 'mutes']],
+  ['marks', ['likes', 'reaction_totals', 'reposts', 'bookmarks', 'hashtags', 'blocks', 'mutes']],
   ['statistics', ['runs', 'seconds', 'types']],
 ];
 

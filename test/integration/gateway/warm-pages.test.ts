@@ -67,6 +67,20 @@ test('a home page without replies needs no statement', async () => {
   expect(await statementsOfEveryRound(system, () => send(homeQuery, { first: 20, replies: false }))).toEqual([]);
 });
 
+test('reactions with an emoji need no statement, even right after they have changed', async () => {
+  const query = '{ homeTimeline { edges { node { id likeCount viewerReaction reactions { emoji count } } } } }';
+  const read = async () =>
+    (await send(query)).homeTimeline.edges.find(({ node }: { node: { id: string } }) => node.id === root.postId).node;
+  await site.append(cleo, { type: 'PostLiked', ...root, emoji: '🎉' });
+  expect(await statementsOfEveryRound(system, read)).toEqual([]);
+  await site.append(ada.id, { type: 'PostLiked', ...root, emoji: '🎉' });
+  await system.caughtUp();
+  const expected = { id: root.postId, likeCount: 2, viewerReaction: '🎉', reactions: [{ emoji: '🎉', count: 2 }] };
+  const statements = await recordStatements(system, () => expect.poll(read).toEqual(expected));
+  expect(statements.filter((name) => name.startsWith('known-') || name === 'marks')).toEqual([]);
+  await expectNoStatements();
+});
+
 test('filters, mutes and blocks need no statement', async () => {
   const [muted, blocked] = [(await site.register('muted')).id, (await site.register('blocked')).id];
   for (const author of [muted, blocked]) await site.post(author, { inReplyTo: root });

@@ -189,6 +189,7 @@ describe('what is carried over', () => {
   const edited = (number: number) => ({ type: 'PostEdited', postId, number, text: `Version ${number}` }) as const;
   const narrowed = { type: 'PostNarrowed', postId, visibility: 'followers' } as const;
   const liked = { type: 'PostLiked', postId, authorId: one } as const;
+  const reacted = (emoji: string) => ({ ...liked, emoji });
   const unliked = { ...liked, type: 'PostUnliked' } as const;
   const passkey = (keyId: string) => ({ type: 'PasskeyAdded', keyId, credentialId: 'c', publicKey: 'p', domain: 'd', name: 'n' }) as const;
   const passkeyRemoved = { type: 'PasskeyRemoved', keyId: 'a' } as const;
@@ -238,6 +239,11 @@ describe('what is carried over', () => {
     ['removing a like', [liked], [unliked], [unliked]],
     ['removing a later like', [], [liked, unliked], []],
     ['removing a like and giving it again', [liked], [unliked, liked], []],
+    ['changing the emoji of a like twice', [liked], [reacted('👍'), reacted('🎉'), liked], [reacted('🎉')]],
+    ['changing the emoji of a like and changing it back', [reacted('👍')], [reacted('🎉'), reacted('👍')], []],
+    ['replacing a reaction with a plain like', [reacted('😢')], [unliked, liked], [reacted('❤️')]],
+    ['changing and removing a reaction', [reacted('😢')], [reacted('👍'), unliked], [unliked]],
+    ['changing the emoji of a later like', [], [liked, reacted('👍')], []],
     ['replacing a passkey', [passkey('a')], [passkey('b'), passkeyRemoved], [passkey('b'), passkeyRemoved]],
     ['removing a later post', [], [created, ...removed], []],
     ['canceling a scheduled post', [scheduled], [canceled], [draft]],

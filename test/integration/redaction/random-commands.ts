@@ -212,7 +212,10 @@ export const generators: Partial<Record<Command['type'], Generator>> = {
   },
   PinPost: ownPost,
   UnpinPost: ({ own }) => own('PostPinned'),
-  LikePost: anyPost,
+  LikePost: (turn) => ({
+    ...(turn.oneIn(3) ? turn.own('PostLiked') : anyPost(turn)),
+    emoji: turn.pick([undefined, '❤️', '👍', '🎉']),
+  }),
   MigrateLike: (turn) => ({ ...anyPost(turn), originalTime: 1_000 }),
   MigrateFollow: ({ otherId }) => ({ followeeId: otherId, originalTime: 1_000 }),
   MigrateRepost: (turn) => ({ ...anyPost(turn), originalTime: 1_000, history: turn.oneIn(2) }),

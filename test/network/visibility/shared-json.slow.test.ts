@@ -12,6 +12,7 @@ import { startRemoteGateway } from '../../support/remote-gateway.ts';
 import { seed } from '../../support/seeds.ts';
 import { serverKey } from '../../support/server-api.ts';
 import { sized } from '../../support/soak.ts';
+import { eventually } from '../../support/wait-for.ts';
 import { probePath } from '../extension/probe-system.ts';
 import { probe } from '../extension/probe.ts';
 import { randomActions } from '../feeds/notifications/random-actions.ts';
@@ -28,13 +29,14 @@ afterAll(async () => {
 
 const operations = sized(240, { soak: 2_000 });
 const operationsPerCheck = 8;
+const emojis = ['👍', '😂', '🎉', '😮'];
 
 const withFields = (document: string, post: string, user: string) =>
   document.replace('fragment Post on Post{', `$&${post} `).replace('fragment Author on User{', `$&${user} `);
 const withMoreFields = (document: string) =>
   withFields(
     document,
-    'hashtags mentions{handle viewerFollows} viewerCanQuote viewerMutedWords pinned',
+    'reactions{emoji count} viewerReaction hashtags mentions{handle viewerFollows} viewerCanQuote viewerMutedWords pinned',
     'url followerCount postCount followsViewer requestedViewer',
   );
 const withExtension = (document: string) => withFields(document, 'extProbe(factor:2)', 'extProbe');
@@ -80,8 +82,22 @@ test(
       }
     }
 
+    /** Everyone reacts to the same few posts, each with an emoji of their own, and the site's list changes in between. */
+    async function react(): Promise<void> {
+      const at = Math.floor(random.float() * users.length);
+      const { edges } = (await users[at]!.ask('{ homeTimeline(first: 2) { edges { node { id } } } }')).homeTimeline;
+      for (const { node } of edges) await users[at]!.act('like', `id: "${node.id}" emoji: "${emojis[at]}"`);
+      const offered = random.float() < 0.2 ? emojis.slice(1) : emojis;
+      await gql(url, `mutation { setReactionEmojis(emojis: ${JSON.stringify(offered)}) { __typename } }`, {}, serverKey);
+      await eventually(
+        async () => (await gql(plain.url, '{ about { reactionEmojis } }')).about.reactionEmojis[1] === offered[0],
+        'both gateways know the list',
+      );
+    }
+
     for (let done = 1; done <= operations; done++) {
       await act();
+      if (done % 4 === 0) await react();
       if (done % operationsPerCheck !== 0) continue;
       await system.caughtUp();
       // The order decides whose request renders a post.
@@ -98,6 +114,7 @@ test(
 
     for (const seen of ['"viewerLikes":true', '"viewerFollows":true', '"title":"Weather"', '"viewerRole":"', '"editedAt":"', '"visitor"'])
       expect(responses.includes(seen), seen).toBe(true);
+    for (const emoji of emojis) expect(responses).toContain(`"viewerReaction":"${emoji}"`);
   },
   operations * 1_000 + 100_000,
 );

@@ -140,6 +140,9 @@ export async function growCollections(site: Site, size: number): Promise<void> {
   const textOf = (fan: string) => `Look, @shy #topic${fan} #trend${Math.floor(numberOf(fan) / 10)}`;
   await step((fan) => post(fan, { text: textOf(fan), details: { quote: byStar(ids['quoted']) } }));
   await step((fan) => send(fan, { type: 'LikePost', ...byStar(ids['post']) }));
+  // The first fans' hearts and unlisted emoji are buried under ever more of one emoji.
+  const emojiOf = (fan: string) => (numberOf(fan) < 60 ? ['❤️', '🐦', '🎉'][numberOf(fan) % 3] : '👍');
+  await step((fan) => send(fan, { type: 'LikePost', ...byStar(ids['quoted']), emoji: emojiOf(fan) }));
   await step((fan) => send(fan, { type: 'Vote', postId: ids['poll'], choices: [0], isLate: false }));
 
   const remoteNameOf = (fan: string) => `remote${Math.floor(numberOf(fan) / fansPerRemoteUser)}`;

@@ -2,7 +2,7 @@ import { smallShare, veteran } from './collections.ts';
 import { field, fieldPages, type Probe } from './probe.ts';
 
 const user = 'id handle followerCount viewerFollows';
-const post = `id text likeCount replyCount viewerLikes author { ${user} }`;
+const post = `id text likeCount replyCount viewerLikes viewerReaction reactions { emoji count } author { ${user} }`;
 const edges = (node: string) => `{ edges { cursor node { ${node} } } pageInfo { hasNextPage hasPreviousPage } }`;
 const [users, posts] = [edges(user), edges(post)];
 const notifications = edges(`kind actor { ${user} } post { ${post} }`);
@@ -106,6 +106,10 @@ export const graphqlProbes: readonly Probe[] = [
   fieldPages('User.following, behind channels', 'reader', ofUser('joiner', `following($page) ${users}`), { share: 0 }),
 
   fieldPages('Post.likedBy', 'reader', ofPost(`likedBy($page) ${users}`)),
+  fieldPages('Post.likedBy, a common emoji', 'reader', ofPost(`likedBy(emoji: "👍", $page) ${users}`, '<quoted>'), { share: 0.5 }),
+  fieldPages('Post.likedBy, a rare emoji', 'reader', ofPost(`likedBy(emoji: "🎉", $page) ${users}`, '<quoted>'), { share: 0 }),
+  fieldPages('Post.likedBy, rare hearts', 'reader', ofPost(`likedBy(emoji: "❤️", $page) ${users}`, '<quoted>'), { share: 0 }),
+  field('Post.reactions', 'reader', ofPost('reactions { count }', '<quoted>')),
   fieldPages('Post.repostedBy', 'reader', ofPost(`repostedBy($page) ${users}`)),
   fieldPages('Post.replies', 'reader', ofPost(`replies($page) ${posts}`)),
   fieldPages('Post.replies, oldest first', 'reader', ofPost(`replies(order: OLDEST, $page) ${posts}`)),

@@ -41,6 +41,9 @@ export const mutationProbes: readonly Probe[] = [
   write('deletePost', async (_, site) => [['star', 'deletePost', { id: await site.post('star', { text, inReplyTo: '<post>' }) }]]),
   write('vote', (user) => [[user, 'vote', { id: '<poll>', choices: [0] }, 'post { poll { options { voteCount } } }']]),
   toggle('like', 'unlike', 'popular post', () => ({ id: '<post>' })),
+  write('like, changing the emoji', (user) =>
+    ['🎉', '👍'].map((emoji) => [user, 'like', { id: '<quoted>', emoji }, 'post { reactions { count } }']),
+  ),
   toggle('repost', 'undoRepost', 'popular post', () => ({ id: '<post>' })),
   write('bookmark', async (user, site) => [['reader', 'bookmark', { id: await site.post(user) }]]),
 

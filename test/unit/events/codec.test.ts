@@ -332,6 +332,7 @@ const version1: Record<
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["PostLiked",1,"019a8c5e-7b1a-7c3d-8e4f-0123456789ab","9b2f7c11-0d44-5a6b-9c0e-6a1f4e7d8c21"]]]`,
     recordedOf({ type: 'PostLiked', postId, authorId: otherId }),
   ],
+  ReactionEmojisSet: written('["ReactionEmojisSet",1,["👍"]]', { type: 'ReactionEmojisSet', emojis: ['👍'] }),
   PostUnliked: [
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["PostUnliked",1,"019a8c5e-7b1a-7c3d-8e4f-0123456789ab","9b2f7c11-0d44-5a6b-9c0e-6a1f4e7d8c21"]]]`,
     recordedOf({ type: 'PostUnliked', postId, authorId: otherId }),
@@ -1004,6 +1005,7 @@ test.each<[json: string, event: DomainEvent]>([
   ],
   [`["UserFollowed",2,"${otherId}",9]`, { type: 'UserFollowed', followeeId: otherId, originalTime: 9 }],
   [`["PostLiked",2,"${postId}","${otherId}",9]`, { type: 'PostLiked', postId, authorId: otherId, originalTime: 9 }],
+  [`["PostLiked",4,"${postId}","${otherId}",null,null,"👍"]`, { type: 'PostLiked', postId, authorId: otherId, emoji: '👍' }],
   [
     `["PostCreated",5,"${postId}","hi",null,null,{"migratedId":"7"}]`,
     { type: 'PostCreated', postId, text: 'hi', details: { migratedId: '7' } },
@@ -1312,6 +1314,7 @@ describe('the codec', () => {
       PostDeleted: [],
       PostLiked: [],
       PostUnliked: [],
+      ReactionEmojisSet: [],
       PostReposted: [],
       RepostUndone: [],
       AnswerRuleChanged: [],

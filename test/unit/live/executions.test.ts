@@ -221,6 +221,7 @@ test('every field that depends on the viewer is marked by its name or by @perVie
     'Post.viewerLikes',
     'Post.viewerMayAnswer',
     'Post.viewerMutedWords',
+    'Post.viewerReaction',
     'Post.viewerReposted',
     'PostConnection.grouped',
     'PostRemoval.viewerCanDelete',

@@ -48,5 +48,5 @@ export function toNewPostRow(
     ...(details?.externalId && { externalId: details.externalId }),
     ...(editedAt !== undefined && { edited: { at: editedAt, count: 0 } }),
   } satisfies PostRow;
-  return row satisfies Complete<typeof row, Omit<PostRow, 'history' | 'linkPreview' | 'limited' | 'entry'>>;
+  return row satisfies Complete<typeof row, Omit<PostRow, 'emojiCounts' | 'history' | 'linkPreview' | 'limited' | 'entry'>>;
 }

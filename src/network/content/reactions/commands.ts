@@ -3,6 +3,7 @@ import { field } from '../../../events/fields.ts';
 import { parsePostId, type PostId } from '../../model/values/post-id.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { accept, defineCommand } from '../../../actors/decider.ts';
+import { parseEmoji } from '../../model/values/emoji.ts';
 
 // Likes, reposts and bookmarks. No decision depends on them, so they are not part of the actor state: every command appends an event, and
 // the read models ignore duplicates. The gateway has already looked up the post's author and checked that the user may see the post.
@@ -25,10 +26,17 @@ function defineReactionCommand<const Type extends ReactionType>(
 
 const likePost = defineCommand('LikePost', {
   format: 4,
-  fields: { postId: field.id(parsePostId), authorId: field.userId, channelId: field.userId.optional() },
-  fingerprint: ['postId'],
+  requiredFormat: ({ emoji }) => (emoji === undefined ? undefined : 11),
+  fields: {
+    postId: field.id(parsePostId),
+    authorId: field.userId,
+    channelId: field.userId.optional(),
+    emoji: field.id(parseEmoji).optional(),
+  },
+  fingerprint: ({ postId, emoji }) => (emoji === undefined ? [postId] : [postId, emoji]),
   conflictKey: ({ postId }) => postId,
-  decide: ({ postId, authorId, channelId }) => accept({ type: 'PostLiked', postId, authorId, ...(channelId && { channelId }) }),
+  decide: ({ postId, authorId, channelId, emoji }) =>
+    accept({ type: 'PostLiked', postId, authorId, ...(channelId && { channelId }), ...(emoji && { emoji }) }),
 });
 
 export const reactionCommands = {

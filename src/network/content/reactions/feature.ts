@@ -1,22 +1,26 @@
 import type { Feature } from '../../model/feature.ts';
 import type { PostRow } from '../../model/rows/post-row.ts';
 import { reactionCommands } from './commands.ts';
+import { reactionErrors } from './errors.ts';
 import { reactionEvents } from './events.ts';
 import { reactionPublicEvents } from './public-events.ts';
-import { likes, reposts, bookmarks } from './tables.ts';
+import { reactionEmojis } from './setting.ts';
+import { likes, reactionTotals, reposts, bookmarks } from './tables.ts';
 
 export const reactionsFeature: Feature<'reactions'> = {
   events: reactionEvents,
   publicEvents: reactionPublicEvents,
   commands: [reactionCommands],
-  tables: [likes, reposts, bookmarks],
+  errors: reactionErrors,
+  settings: [reactionEmojis],
+  tables: [likes, reactionTotals, reposts, bookmarks],
   resolvers: () => import('./resolvers.ts'),
   export: () => import('./export.ts'),
 };
 
 declare module '../../model/feature.ts' {
   interface FeatureTypes {
-    reactions: { events: typeof reactionEvents; commands: [typeof reactionCommands] };
+    reactions: { events: typeof reactionEvents; commands: [typeof reactionCommands]; errors: typeof reactionErrors };
   }
 }
 

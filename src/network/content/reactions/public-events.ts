@@ -15,9 +15,14 @@ export const reactionPublicEvents = [
   publicEvent({
     type: 'like.created',
     from: 'PostLiked',
-    description: 'The user liked a post. It has no effect if they already like it, or if the post is deleted.',
-    fields: { ...creationFields, channelId: channelIdField },
-    toData: (like) => ({ ...toCreationData(like), channelId: like.channelId }),
+    description:
+      'The user liked a post, or changed the emoji of their like. A user has at most one like per post. It has no effect if the post is deleted.',
+    fields: {
+      ...creationFields,
+      channelId: channelIdField,
+      emoji: ['string | undefined', 'The emoji that the user chose. Without it, a new like is ❤️, and an existing one keeps its emoji.'],
+    },
+    toData: (like) => ({ ...toCreationData(like), channelId: like.channelId, emoji: like.emoji }),
   }),
   removal('like.deleted', 'PostUnliked', 'The user removed their like, if there was one.'),
   publicEvent({

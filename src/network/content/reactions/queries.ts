@@ -8,22 +8,25 @@ import { positionParameter, positionOrNull, unpackPosition, type Position } from
 import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import { sharedStatement } from '../../model/sql/shared-statement.ts';
-import type { ViewerReactions } from '../../model/rows/viewer-state.ts';
+import type { ViewerMarks } from '../../model/rows/viewer-state.ts';
+import { heart } from '../../model/values/emoji.ts';
 import type { RepostTime } from '../../model/values/repost-time.ts';
 
 /** Returns one result per post, in the same order. */
-export function findViewerReactions(db: Queryable, user: UserId, posts: readonly PostId[]): Promise<ViewerReactions[]> {
+export function findViewerReactions(db: Queryable, user: UserId, posts: readonly PostId[]): Promise<ViewerMarks[]> {
   return readViewerReactions(db, { viewer: user, posts });
 }
 
 const viewerHasRowIn = (table: string) =>
   `exists (select from ${live}.${table} where user_id = asked.viewer and post_id = post.id offset 0)`;
 
-const readViewerReactions = sharedStatement<ViewerReactions, 'posts'>(
+const readViewerReactions = sharedStatement<ViewerMarks, 'posts'>(
   'marks',
   ['posts'],
-  `select ${viewerHasRowIn('likes')} as liked, ${viewerHasRowIn('reposts')} as reposted, ${viewerHasRowIn('bookmarks')} as bookmarked
-  from unnest(asked.posts::uuid[]) with ordinality as post (id, number) order by number`,
+  `select emoji is not null as liked, emoji, ${viewerHasRowIn('reposts')} as reposted, ${viewerHasRowIn('bookmarks')} as bookmarked
+  from unnest(asked.posts::uuid[]) with ordinality as post (id, number) left join lateral (
+    select coalesce(emoji, '${heart}') as emoji from ${live}.likes where user_id = asked.viewer and post_id = post.id offset 0) own on true
+  order by number`,
 );
 
 /** Whether the repost at each position still exists. Also returns the read model's position at the time of the query. */

@@ -3,19 +3,21 @@ import { toPayload } from '../../model/graphql/payload.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import { waitForAtLeast } from '../../model/read-your-writes.ts';
 import { getPost } from '../posts/service/read.ts';
+import { getViewerReaction, setReactionEmojis } from './emojis.ts';
+import { listLikers } from './likers.ts';
 import {
   bookmarkPost,
   hasReacted,
   likePost,
   listBookmarkedPosts,
   listLikedPosts,
-  listLikers,
   listReposters,
   removeBookmark,
   repost,
   undoRepost,
   unlikePost,
 } from './service.ts';
+import { reactionEmojis } from './setting.ts';
 
 declare module '../../model/graphql/sources.ts' {
   interface Sources {
@@ -47,6 +49,14 @@ export const resolvers = {
     undoRepost: (_, { input }, context) => toPayload(undoRepost(context, input)),
     bookmark: (_, { input }, context) => toPayload(bookmarkPost(context, input)),
     removeBookmark: (_, { input }, context) => toPayload(removeBookmark(context, input)),
+    async setReactionEmojis(_, { emojis }, context) {
+      const { userErrors } = await toPayload(setReactionEmojis(context, emojis), []);
+      return { about: await context.services.about.read(), userErrors };
+    },
+  },
+
+  About: {
+    reactionEmojis: (_, __, { services }) => services.settings.current(reactionEmojis),
   },
 
   LikePayload: payload,
@@ -54,6 +64,7 @@ export const resolvers = {
   BookmarkPayload: { post: payload.post },
 
   Post: {
+    viewerReaction: (post, _, context) => getViewerReaction(context, post),
     viewerLikes: (post, _, context) => hasReacted(context, post, 'liked'),
     viewerReposted: (post, _, context) => hasReacted(context, post, 'reposted'),
     viewerBookmarked: (post, _, context) => hasReacted(context, post, 'bookmarked'),

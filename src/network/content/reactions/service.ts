@@ -24,9 +24,18 @@ import { listForbiddenInteractions } from '../interaction-policies/service.ts';
 import { checkReaction, failToShare } from '../posts/targets.ts';
 import type { RepostTime } from '../../model/values/repost-time.ts';
 import { channelOfReaction } from './channel.ts';
+import { describeOfferedEmojis, findOfferedEmoji } from './emojis.ts';
 
-export function likePost(context: Context, input: PostActionInput): Promise<PostResult> {
-  return react(context, 'LikePost', input);
+/** Without an emoji, a new like is a heart, and an existing one keeps its emoji. */
+export async function likePost(
+  context: Context,
+  input: PostActionInput & { readonly emoji?: string | null | undefined },
+): Promise<PostResult> {
+  if (typeof input.emoji !== 'string') return react(context, 'LikePost', input);
+  viewerOf(context);
+  const emoji = findOfferedEmoji(context, input.emoji);
+  if (emoji !== undefined) return react(context, 'LikePost', input, emoji);
+  return { ok: false, error: { code: 'emoji-not-allowed', message: describeOfferedEmojis(context), field: ['emoji'] } };
 }
 
 export function unlikePost(context: Context, input: PostActionInput): Promise<PostResult> {
@@ -57,10 +66,6 @@ export function listBookmarkedPosts(context: Context, args: PageArguments & AtLe
   return listReactedPosts(context, 'bookmarks', args);
 }
 
-export function listLikers(context: Context, postId: PostId, args: PageArguments): Promise<Connection<UserRow>> {
-  return userConnection(context, 'likedBy', postId, args);
-}
-
 export function listReposters(context: Context, postId: PostId, args: PageArguments): Promise<Connection<UserRow>> {
   return userConnection(context, 'repostedBy', postId, args);
 }
@@ -83,7 +88,7 @@ export function getRepostTime({ loaders, services }: Context, reposter: UserId, 
     .load(positionParameter(position));
 }
 
-async function react(context: Context, type: ReactionType, { id, commandId }: PostActionInput): Promise<PostResult> {
+async function react(context: Context, type: ReactionType, { id, commandId }: PostActionInput, emoji?: string): Promise<PostResult> {
   viewerOf(context);
   // A reaction can overtake a deletion or a block either way, so the cache may let it pass. Only PostgreSQL refuses one.
   const post = (await getPost(context, { id })) ?? (await findPost(id, context));
@@ -94,7 +99,13 @@ async function react(context: Context, type: ReactionType, { id, commandId }: Po
   if (refusal) return refusal;
   if (interaction && (await listForbiddenInteractions(context, post)).includes(interaction))
     return fail(`${interaction}-not-allowed`, 'id');
-  const command = { type, postId: post.id, authorId: post.author.id, ...(type === 'LikePost' && channelOfReaction(post)) };
+  const command = {
+    type,
+    postId: post.id,
+    authorId: post.author.id,
+    ...(type === 'LikePost' && channelOfReaction(post)),
+    ...(emoji && { emoji }),
+  };
   const reply = await sendCommand(context, command, commandId);
   if (reply.accepted && post.channel) await context.services.markReadByReaction(context, post);
   return toResult(reply, 'id', { postId: post.id });

@@ -1,6 +1,7 @@
 import { readModelTable } from '../../model/declarations/table.ts';
 import { wasDeleted } from '../../identity/accounts/inactive-accounts.ts';
 import { hasNoPost, hasPost } from '../../model/declarations/post-removal.ts';
+import { heart } from '../../model/values/emoji.ts';
 import { ifFollowersOnly } from '../narrowing/events.ts';
 
 // Reactions to existing posts. A reaction that is recorded after the post's deletion adds no row.
@@ -13,20 +14,47 @@ const columns = {
 } as const;
 const isPostDeleted = hasNoPost(`posts.id = new.post_id and not ${wasDeleted('posts.author_id')}`);
 
+const toEmojiColumn = (emoji = heart): string | null => (emoji === heart ? null : emoji);
+
+/** An SQL expression on `likes`. PostgreSQL keeps the order of an index after `=`, but not after `is null`. */
+export const emojiKey = `coalesce(emoji, '')`;
+
 export const likes = readModelTable({
   name: 'likes',
-  columns,
+  // `emoji` is null for a heart. Show it with `shownEmoji`.
+  columns: { ...columns, emoji: 'text collate "C"' },
   key: ['user_id', 'post_id'],
-  indexes: { likes_by_post: '(post_id, place)', likes_by_user: '(user_id, place)' },
-  addedBy: {
-    PostLiked: ({ postId, originalTime }, { user, time }) => ({ user_id: user, post_id: postId, reacted_at: originalTime ?? time }),
+  indexes: {
+    likes_by_post: '(post_id, place)',
+    likes_by_user: '(user_id, place)',
+    likes_by_emoji: `(post_id, (${emojiKey}), place)`,
+    emoji_likes_by_user: '(user_id, post_id) include (emoji) where emoji is not null',
   },
+  addedBy: {
+    PostLiked: ({ postId, originalTime, emoji }, { user, time }) => ({
+      user_id: user,
+      post_id: postId,
+      reacted_at: originalTime ?? time,
+      emoji: toEmojiColumn(emoji),
+    }),
+  },
+  changedBy: { PostLiked: ({ postId, emoji }, { user }) => (emoji ? { user_id: user, post_id: postId, emoji: toEmojiColumn(emoji) } : []) },
   unless: isPostDeleted,
   removedBy: {
     PostUnliked: ({ postId }, { user }) => ({ user_id: user, post_id: postId }),
     PostDeleted: ({ postId }) => ({ post_id: postId }),
   },
   countedIn: { 'posts.like_count': 'post_id' },
+  totaledIn: { table: 'reaction_totals', by: ['post_id', 'emoji'] },
+  onAccountDeletion: 'in-batches',
+});
+
+/** How many of a post's likes have each emoji. The other likes are hearts. */
+export const reactionTotals = readModelTable({
+  name: 'reaction_totals',
+  columns: { post_id: 'uuid not null', emoji: 'text collate "C" not null', total: 'bigint not null' },
+  key: ['post_id', 'emoji'],
+  addedBy: {},
   onAccountDeletion: 'in-batches',
 });
 

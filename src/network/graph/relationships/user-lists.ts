@@ -24,6 +24,9 @@ export interface RelatedUserRow {
 /** The directory's rules apply to all of `listedFollowers`, and to those follows of the `shown` lists that came with an account. */
 type ListName = UserList | 'listedFollowers' | 'shownFollowers' | 'shownFollowing';
 
+/** An SQL condition on a row of `likes`, for the post `owner.id` and the viewer `$4`. */
+export const isListedLiker = `not ${isBlocked('$4::uuid', 'likes.user_id')} and not ${isShutOutOfChannel('$4::uuid', 'owner.id')}`;
+
 /**
  * `ownerColumn` identifies the list's owner, and `$4` is the viewer. Users who have a block with the viewer are omitted, and their follower
  * and following lists appear empty. The list of blocked users is visible only to its owner.
@@ -42,7 +45,7 @@ function defineUserList(name: ListName, table: string, ownerColumn: string, user
     following: followingFilter,
     shownFollowing: `${followingFilter} and ${isShownFollow('$4::uuid')}`,
     invited: `${defaultFilter} and ${isValidInvitation(table)} is true`,
-    likedBy: `${defaultFilter} and not ${isShutOutOfChannel('$4::uuid', 'owner.id')}`,
+    likedBy: `and ${isListedLiker}`,
   };
   const filter = filters[name] ?? defaultFilter;
   return {

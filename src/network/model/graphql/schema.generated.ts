@@ -480,6 +480,7 @@ export interface LeaveGroupInput {
 
 export interface LikeInput {
   readonly id: string;
+  readonly emoji?: string | null;
   readonly commandId?: string | null;
 }
 
@@ -923,6 +924,7 @@ export interface ObjectTypes {
     readonly name: string;
     readonly postLength: number;
     readonly privacy: string;
+    readonly reactionEmojis: ReadonlyArray<string>;
     readonly rules: ReadonlyArray<string>;
     readonly smallCommunity: boolean;
     readonly version: number;
@@ -1929,6 +1931,7 @@ export interface ObjectTypes {
     readonly setPostLength: Source<'AboutPayload'>;
     readonly setPrivateNote: Source<'PrivateNotePayload'>;
     readonly setQuotePolicy: Source<'PostPayload'>;
+    readonly setReactionEmojis: Source<'AboutPayload'>;
     readonly setSiteCover: Source<'AboutPayload'>;
     readonly setSiteLogo: Source<'AboutPayload'>;
     readonly setSmallCommunity: Source<'AboutPayload'>;
@@ -2101,6 +2104,7 @@ export interface ObjectTypes {
     readonly quoteCount: number;
     readonly quotePolicy: QuotePolicy;
     readonly quotes: Source<'PostConnection'>;
+    readonly reactions: ReadonlyArray<Source<'ReactionCount'>>;
     readonly remote?: Source<'RemoteOrigin'> | null;
     readonly replies: Source<'PostConnection'>;
     readonly replyCount: number;
@@ -2126,6 +2130,7 @@ export interface ObjectTypes {
     readonly viewerLikes: boolean;
     readonly viewerMayAnswer: boolean;
     readonly viewerMutedWords: ReadonlyArray<string>;
+    readonly viewerReaction?: string | null;
     readonly viewerReposted: boolean;
     readonly visibility: PostVisibility;
     readonly whoMayAnswer: WhoMayAnswer;
@@ -2318,6 +2323,10 @@ export interface ObjectTypes {
   Quote: {
     readonly post?: Source<'Post'> | null;
     readonly state: QuoteState;
+  };
+  ReactionCount: {
+    readonly count: number;
+    readonly emoji: string;
   };
   ReadMark: {
     readonly upTo: string;
@@ -3335,6 +3344,9 @@ export interface FieldArguments {
   'Mutation.setQuotePolicy': {
     readonly input: SetQuotePolicyInput;
   };
+  'Mutation.setReactionEmojis': {
+    readonly emojis: ReadonlyArray<string>;
+  };
   'Mutation.setSiteCover': {
     readonly mediaId?: string | null;
   };
@@ -3431,6 +3443,7 @@ export interface FieldArguments {
   'Post.likedBy': {
     readonly first?: number | null;
     readonly after?: string | null;
+    readonly emoji?: string | null;
   };
   'Post.linesBelow': {
     readonly first: number;

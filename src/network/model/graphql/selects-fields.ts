@@ -23,4 +23,12 @@ export function selectsAnyOf(...names: readonly string[]): (info: Pick<GraphQLRe
 }
 
 /** The counters of posts and users change frequently. */
-export const selectsCounts = selectsAnyOf('replyCount', 'repostCount', 'likeCount', 'postCount', 'followerCount', 'followingCount');
+export const selectsCounts = selectsAnyOf(
+  'replyCount',
+  'repostCount',
+  'likeCount',
+  'reactions',
+  'postCount',
+  'followerCount',
+  'followingCount',
+);

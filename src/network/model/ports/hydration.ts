@@ -66,6 +66,8 @@ export interface CachedViewer {
   hasPost(set: PostSet, post: PostRow): boolean | undefined;
   /** Undefined if the caller has to query the database. */
   has(set: Exclude<ViewerSet, 'reposted'>, id: PostId | UserId): boolean | undefined;
+  /** See `ViewerMarks.emoji`. Undefined if the caller has to query the database. */
+  emojiOf(id: PostId): string | null | undefined;
   /** False if the set may have members. */
   isEmpty(set: ViewerSet): boolean;
 }

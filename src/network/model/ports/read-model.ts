@@ -1,6 +1,6 @@
 import type { PostId } from '../values/post-id.ts';
 import type { UserId } from '../../../events/ids.ts';
-import type { ViewerReactions, Relation, PostLookup } from '../rows/viewer-state.ts';
+import type { ViewerMarks, Relation, PostLookup } from '../rows/viewer-state.ts';
 import type { PostRow } from '../rows/post-row.ts';
 import type { UserRow } from '../rows/user-row.ts';
 import type { Positions } from '../../../projections/runner/checkpoints.ts';
@@ -12,5 +12,5 @@ export interface ReadModel extends Positions {
   /** Null for a post that is missing, or that its viewer may not see. */
   readonly postsById: (lookups: readonly PostLookup[]) => Promise<(PostRow | null)[]>;
   readonly relations: (viewer: UserId | null, others: readonly UserId[]) => Promise<Relation[]>;
-  readonly reactions: (viewer: UserId, posts: readonly PostId[]) => Promise<ViewerReactions[]>;
+  readonly reactions: (viewer: UserId, posts: readonly PostId[]) => Promise<ViewerMarks[]>;
 }

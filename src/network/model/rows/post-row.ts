@@ -1,10 +1,12 @@
 import type { LogId, UserId } from '../../../events/ids.ts';
 import { unpackPosition, type Position } from '../../../events/position.ts';
 import type { DataJson } from '../values/data.ts';
+import type { EmojiCounts } from '../values/emoji.ts';
 import type { Image } from '../values/image.ts';
 import type { Poll } from '../values/poll.ts';
 import type { LinkPreview } from '../values/link-preview.ts';
 import { userColumns, userRow, type UserRow, type UserColumns, type UserCounts } from './user-row.ts';
+import { live } from '../sql/live-schema.ts';
 import { column, selectList, type Complete, type Selected } from '../sql/selection.ts';
 import type { QuoteRestriction } from '../values/quote-policy.ts';
 import { postTime, type PostId } from '../values/post-id.ts';
@@ -65,6 +67,8 @@ export interface PostCounts {
   readonly replyCount: number;
   readonly repostCount: number;
   readonly likeCount: number;
+  /** Absent if every like is a heart. */
+  readonly emojiCounts?: EmojiCounts | undefined;
 }
 
 export interface PostAndAuthorCounts {
@@ -85,6 +89,9 @@ const countSelection = {
   reply_count: column<string>('post.reply_count'),
   repost_count: column<string>('post.repost_count'),
   like_count: column<string>('post.like_count'),
+  emoji_counts: column<string | null>(
+    `case when post.like_count > 0 then (select json_object_agg(emoji, total)::text from ${live}.reaction_totals where post_id = post.id) end`,
+  ),
 };
 
 const selection = {
@@ -128,7 +135,12 @@ export const postCountColumns = selectList(countSelection);
 export type PostCountColumns = Selected<typeof countSelection>;
 
 export function postCounts(found: PostCountColumns): PostCounts {
-  return { replyCount: Number(found.reply_count), repostCount: Number(found.repost_count), likeCount: Number(found.like_count) };
+  return {
+    replyCount: Number(found.reply_count),
+    repostCount: Number(found.repost_count),
+    likeCount: Number(found.like_count),
+    ...(found.emoji_counts !== null && { emojiCounts: JSON.parse(found.emoji_counts) as EmojiCounts }),
+  };
 }
 
 export function postRow(logId: LogId, found: PostColumns): PostRow {
@@ -168,7 +180,7 @@ export function postRow(logId: LogId, found: PostColumns): PostRow {
 }
 
 /** Copies field by field, so that all rows of a page have the same hidden class in V8. */
-export function rowWithCounts(row: PostRow, { replyCount, repostCount, likeCount }: PostCounts, author: UserRow): PostRow {
+export function rowWithCounts(row: PostRow, { replyCount, repostCount, likeCount, emojiCounts }: PostCounts, author: UserRow): PostRow {
   const copy: Record<keyof PostRow, unknown> = {
     id: row.id,
     text: row.text,
@@ -202,6 +214,7 @@ export function rowWithCounts(row: PostRow, { replyCount, repostCount, likeCount
     replyCount,
     repostCount,
     likeCount,
+    emojiCounts,
   };
   return copy as PostRow;
 }

@@ -20,6 +20,11 @@ export interface ViewerReactions {
   readonly bookmarked: boolean;
 }
 
+export interface ViewerMarks extends ViewerReactions {
+  /** The emoji of the viewer's like, even if the site no longer offers it. Null without a like. */
+  readonly emoji: string | null;
+}
+
 /** `viewer` is null for an anonymous viewer. */
 export interface PostLookup {
   readonly id: PostId;

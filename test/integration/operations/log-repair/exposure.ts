@@ -16,6 +16,8 @@ const active = `(select * from ${live}.users where id not in (select user_id fro
 const exposureSql = `
   select concat(viewer.id, ' reads ', posts.id, ' ', text) as line
   from ${live}.posts, (select id from ${active} a union all select null) viewer where ${canViewPost('viewer.id')}
+  union all select concat(user_id, ' reacts to ', post_id, ' with ', emoji) from ${live}.likes
+    where emoji is not null and user_id in (select id from ${active} a) and post_id in (select posts.id from ${live}.posts, (select null::uuid as id) viewer where ${canViewPost('viewer.id')})
   union all select concat('staff read ', post_id) from ${live}.mod_record where post_id is not null
   union all select concat(handle, ' logs in with ', password_hash) from ${active} a where password_hash <> '!'
   union all select concat(handle, ' accepts any follower') from ${active} a where id not in (select user_id from ${live}.locks where ended is null)

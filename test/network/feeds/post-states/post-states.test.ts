@@ -40,6 +40,18 @@ test('each viewer gets the current state, and then edits, likes and the deletion
   for (const each of [own, visitor, await watch(ben, [id])]) await each.until(null);
 });
 
+test('reactions change', async () => {
+  const [ann, ben] = [await join(), await join()];
+  const { id } = await ann.post('Soup');
+  const fields = 'reactions { emoji count } viewerReaction';
+  const [own, other] = [await watch(ben, [id], fields), await watch(ann, [id], fields)];
+  for (const emoji of ['👍', '🎉']) {
+    await ben.act('like', `id: "${id}" emoji: "${emoji}"`);
+    await own.until({ reactions: [{ emoji, count: 1 }], viewerReaction: emoji });
+    await other.until({ reactions: [{ emoji, count: 1 }], viewerReaction: null });
+  }
+});
+
 test('counts rise and fall', async () => {
   const [ann, ben] = [await join(), await join()];
   const { id } = await ann.post('Soup');

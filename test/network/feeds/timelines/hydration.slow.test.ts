@@ -89,7 +89,7 @@ function singles(): string {
     .map((id, at) => `p${at}: post(id: "${id}", atLeast: $atLeast) { ...Single linesBelow(first: 9) { id } }`);
   const users = ['cleo', 'iris', 'jack', 'nobody'].map((handle) => `${handle}: user(handle: "${handle}", atLeast: $atLeast) { ...Person }`);
   return `query ($atLeast: Position) { ${[...posts, ...users].join(' ')} }
-    fragment Single on Post { text likeCount repostCount replyCount viewerLikes viewerBookmarked inReplyTo { id } author { name } }
+    fragment Single on Post { text likeCount reactions { emoji count } viewerReaction repostCount replyCount viewerLikes viewerBookmarked inReplyTo { id } author { name } }
     fragment Person on User { name locked postCount followerCount followingCount viewerFollows viewerBlocks viewerMutes followsViewer
       viewerMutesUntil viewerFollowOptions { notify hideReposts } }`;
 }
@@ -152,6 +152,8 @@ async function setScene(): Promise<(readonly [UserId, DomainEvent])[][]> {
   return [
     by(ada, open, 'PostLiked', 'PostLiked', 'PostUnliked', 'PostUnliked'),
     by(ben, reply, 'PostLiked', 'PostUnliked'),
+    ...['👍', '🎉', '❤️', '👍'].map((emoji) => by(ada, { ...open, emoji }, 'PostLiked')),
+    by(ada, open, 'PostLiked', 'PostUnliked', 'PostLiked', 'PostUnliked'),
     by(ada, reply, 'PostReposted', 'RepostUndone'),
     by(ada, { postId: quote.postId }, 'PostBookmarked', 'BookmarkRemoved'),
     by(ada, { followeeId: iris }, 'UserFollowed', 'UserUnfollowed'),

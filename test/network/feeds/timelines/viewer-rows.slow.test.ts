@@ -56,7 +56,7 @@ afterAll(async () => {
 
 const document = `query ($ids: [ID!]!, $atLeast: Position) {
   user(handle: "cleo", atLeast: $atLeast) { viewerRequested viewerFollows }
-  posts(ids: $ids, atLeast: $atLeast) { id likeCount viewerLikes viewerReposted viewerBookmarked viewerFollowsThread channel { viewerRole }
+  posts(ids: $ids, atLeast: $atLeast) { id likeCount reactions { emoji count } viewerReaction viewerLikes viewerReposted viewerBookmarked viewerFollowsThread channel { viewerRole }
     threadActivity { threadId replyCount isLocked isUnread unreadReplyIds firstPost { id } } } }`;
 
 async function read({ url }: RemoteGateway, viewer: Member | undefined, shown: readonly PostRef[] = posts) {
@@ -104,6 +104,7 @@ const steps: Record<string, (post: Written) => Promise<unknown>> = {
   reply: (post) => write(post),
   'two replies': async (post) => write(await write(post)),
   like: ({ postId, authorId }) => either(anyViewer(), { postId, authorId }, 'PostLiked', 'PostLiked', 'PostUnliked'),
+  react: ({ postId, authorId }) => either(anyViewer(), { postId, authorId, emoji: oneOf(['❤️', '👍', '🎉', '🐦'], random) }, 'PostLiked'),
   repost: ({ postId, authorId }) => either(anyViewer(), { postId, authorId }, 'PostReposted', 'PostReposted', 'RepostUndone'),
   bookmark: ({ postId }) => either(anyViewer(), { postId }, 'PostBookmarked', 'BookmarkRemoved'),
   'follow a thread': ({ threadId }) => either(anyViewer(), { threadId }, 'ThreadFollowed', 'ThreadUnfollowed'),

@@ -5,7 +5,11 @@ import { type UserError, userErrorFragment } from '../../model/operations.genera
 
 export type BookmarkInput = { readonly commandId?: string | null; readonly id: string };
 
-export type LikeInput = { readonly commandId?: string | null; readonly id: string };
+export type LikeInput = {
+  readonly commandId?: string | null;
+  readonly emoji?: string | null;
+  readonly id: string;
+};
 
 export type RepostInput = { readonly commandId?: string | null; readonly id: string };
 

@@ -14,6 +14,7 @@ export function shownPostCounts(context: Context, post: PostRow): MaybePromise<P
   if (!post.remote) return post;
   return loadStated(context, post.id).then(({ other_likes, other_reposts, replies }) => ({
     likeCount: post.likeCount + Math.max(0, other_likes ?? 0),
+    emojiCounts: post.emojiCounts,
     repostCount: post.repostCount + Math.max(0, other_reposts ?? 0),
     replyCount: Math.max(post.replyCount, replies ?? 0),
   }));

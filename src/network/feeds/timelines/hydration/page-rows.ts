@@ -10,6 +10,8 @@ import { positionToNumber } from '../memory/entry-lists.ts';
 import type { TimelineIndex } from '../memory/timeline-index.ts';
 import type { AccountDeletions } from './deletions.ts';
 import type { ViewerCache } from './viewers.ts';
+import { moveLike, type LikeEvent } from './like-emojis.ts';
+import { heart } from '../../../model/values/emoji.ts';
 import { RowCache } from './row-cache.ts';
 import type { ResolvedPost } from '../../../model/rows/resolved-post.ts';
 import { when, type MaybePromise } from '../../../../platform/maybe-promise.ts';
@@ -30,7 +32,8 @@ const newPost = {
 
 const holdersBytesMax = 2 * 1024 ** 2;
 const postsBytesMax = 24 * 1024 ** 2;
-const bytesOfPost = (post: LivePost | null) => 120 + (post?.content ? 2 * JSON.stringify(post.content).length : 0);
+const bytesOfPost = (post: LivePost | null) =>
+  120 + (post?.content ? 2 * JSON.stringify(post.content).length : 0) + (post?.emojiCounts ? 40 * Object.keys(post.emojiCounts).length : 0);
 
 /** The cached rows that every page of posts needs, and how events change them. */
 export class PageRows {
@@ -121,7 +124,7 @@ export class PageRows {
         return true;
       case 'PostLiked':
       case 'PostUnliked':
-        this.#applyLike(user, event.postId, event.type === 'PostLiked', positionToNumber(position));
+        this.#applyLike(user, event, positionToNumber(position));
         return true;
       case 'PostReposted':
       case 'RepostUndone':
@@ -184,12 +187,15 @@ export class PageRows {
   }
 
   /** Likes are most of all writes, and concern the posts that most pages show. */
-  #applyLike(user: UserId, id: PostId, isLiked: boolean, place: number): void {
+  #applyLike(user: UserId, event: LikeEvent, place: number): void {
+    const id = event.postId;
     const counts = this.posts.peek(id);
     // The log also records repeated likes, which do not count.
-    const wasLiked = counts && counts.upTo < place ? this.#viewers.likedBefore(user, id, place) : undefined;
-    if (!counts || wasLiked === undefined) this.posts.invalidate(id);
-    else this.posts.replace(id, { ...counts, likeCount: counts.likeCount + Number(isLiked) - Number(wasLiked) });
+    const before = counts && counts.upTo < place ? this.#viewers.emojiBefore(user, id, place) : undefined;
+    if (!counts || before === undefined) return this.posts.invalidate(id);
+    const after = event.type === 'PostLiked' ? (event.emoji ?? before ?? heart) : null;
+    const likeCount = counts.likeCount + Number(after !== null) - Number(before !== null);
+    this.posts.replace(id, { ...counts, likeCount, emojiCounts: moveLike(counts.emojiCounts, before, after) });
   }
 
   /** Pages will soon show the new post. If its author is cached, they need no query for it. */

@@ -5,6 +5,7 @@ import type { Queryable } from '../../../../projections/postgres/database.ts';
 import type { ViewerSet } from '../../../model/ports/hydration.ts';
 import type { PostId } from '../../../model/values/post-id.ts';
 import type { AccountDeletions } from './deletions.ts';
+import type { LikeEvent } from './like-emojis.ts';
 import { RowCache } from './row-cache.ts';
 import { depths, readViewers, type ViewerRow } from './viewer-row.ts';
 
@@ -39,12 +40,12 @@ export class ViewerCache {
   }
 
   /**
-   * Whether the user liked the post just before the event at `place`, which `apply` must not have seen yet. Undefined if that is unknown.
-   * Never queries the database.
+   * The emoji of the user's like just before the event at `place`, which `apply` must not have seen yet. Null without a like, and undefined
+   * if that is unknown. Never queries the database.
    */
-  likedBefore(user: UserId, post: PostId, place: number): boolean | undefined {
+  emojiBefore(user: UserId, post: PostId, place: number): string | null | undefined {
     const row = this.#rows.peek(user);
-    return row && row.upTo < place ? row.sets.liked.has(post) : undefined;
+    return row && row.upTo < place ? row.peekEmoji(post) : undefined;
   }
 
   apply(event: DomainEvent, user: UserId, place: number): void {
@@ -52,6 +53,7 @@ export class ViewerCache {
     switch (event.type) {
       case 'PostLiked':
       case 'PostUnliked':
+        this.#changeEmoji(user, place, event);
         return this.#change(user, place, 'liked', event.postId, event.type === 'PostLiked');
       case 'PostReposted':
       case 'RepostUndone':
@@ -84,6 +86,11 @@ export class ViewerCache {
     if (row.upTo >= place) return;
     row.sets[name].set(id, isMember);
     this.#rows.replace(user, row);
+  }
+
+  #changeEmoji(user: UserId, place: number, event: LikeEvent): void {
+    const row = this.#rows.peek(user);
+    if (row && row.upTo < place) row.emojis.apply(event);
   }
 
   #takeDepth(id: UserId): number {
