@@ -42,6 +42,14 @@ export const pollsTexts = {
     ja: '結果は終了後に表示',
     ar: 'النتائج عند الانتهاء فقط',
   },
+  'polls.changeable': {
+    en: 'Let voters change their vote',
+    de: 'Stimme kann geändert werden',
+    es: 'Permitir cambiar el voto',
+    fr: 'Autoriser à changer de vote',
+    ja: '投票の変更を許可',
+    ar: 'السماح بتغيير الصوت',
+  },
   'polls.invalid': {
     en: 'A poll needs 2 to {options} different options, each up to {max} characters long.',
     de: 'Eine Umfrage hat 2 bis {options} verschiedene Optionen mit je 1 bis {max} Zeichen.',
@@ -52,6 +60,14 @@ export const pollsTexts = {
   },
   'polls.yourVote': { en: 'Your vote', de: 'Deine Stimme', es: 'Tu voto', fr: 'Ton vote', ja: 'あなたの投票', ar: 'صوتك' },
   'polls.vote': { en: 'Vote', de: 'Abstimmen', es: 'Votar', fr: 'Voter', ja: '投票', ar: 'تصويت' },
+  'polls.changeVote': {
+    en: 'Change vote',
+    de: 'Stimme ändern',
+    es: 'Cambiar el voto',
+    fr: 'Changer de vote',
+    ja: '投票を変更',
+    ar: 'تغيير الصوت',
+  },
   'polls.results': { en: 'Results', de: 'Ergebnis', es: 'Resultados', fr: 'Résultats', ja: '結果', ar: 'النتائج' },
   'polls.voters': {
     en: { one: '{count} voter', other: '{count} voters' },

@@ -64,6 +64,7 @@ export function edits(stage: () => Stage): void {
     for (const [at, text] of ['At dawn', 'At dusk', 'At dusk'].entries()) await siskin.getByLabel(`Option ${at + 1}`).fill(text);
     await siskin.getByText('2 to 4 different options').waitFor();
     await siskin.getByLabel('Option 3').fill('Never');
+    await siskin.getByLabel('Let voters change their vote').check();
     await siskin.keyboard.press('Control+Enter');
     await siskin.getByRole('radio', { name: 'Never' }).waitFor();
 
@@ -76,5 +77,14 @@ export function edits(stage: () => Stage): void {
       .getByRole('article', { name: /^Post by/ })
       .getByText('At dusk100%')
       .waitFor();
+  });
+
+  test('changes a vote', async () => {
+    await press(linnet, 'Change vote');
+    expect(await linnet.getByRole('radio', { name: 'At dusk' }).isChecked()).toBe(true);
+    await linnet.getByRole('radio', { name: 'Never' }).check();
+    await press(linnet, 'Vote');
+    await linnet.getByText('Never100%').waitFor();
+    await linnet.getByRole('button', { name: 'Change vote' }).waitFor();
   });
 }

@@ -264,6 +264,7 @@ export const generators: Partial<Record<Command['type'], Generator>> = {
         .slice(-4),
     ),
     choices: [below(2)],
+    ...(!state.isRemote && own('PollVoted') && oneIn(2) && { ...own('PollVoted'), choices: [below(2)], replaces: true }),
     ...(state.isRemote && own('PollVoted') && oneIn(2) && { ...own('PollVoted'), choices: [0, 1], addsChoice: true }),
   }),
   EndPoll: ownPost,

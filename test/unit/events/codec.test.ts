@@ -982,6 +982,10 @@ test.each<[json: string, event: DomainEvent]>([
 });
 
 test.each<[json: string, event: DomainEvent]>([
+  [
+    `["PostCreated",8,"${postId}","Hi",null,null,{"poll":{"options":["a","b"],"endsAt":9,"changeable":true}}]`,
+    { type: 'PostCreated', postId, text: 'Hi', details: { poll: { options: ['a', 'b'], endsAt: 9, changeable: true } } },
+  ],
   [`["PostCreated",7,"${postId}","Hi",null,null,{"editedAt":9}]`, { type: 'PostCreated', postId, text: 'Hi', details: { editedAt: 9 } }],
   [
     `["PostEdited",5,"${postId}",1,"Hi",null,null,{"editedAt":9},true]`,

@@ -120,6 +120,7 @@ export type PostContent = {
   readonly poll: {
     readonly options: ReadonlyArray<{ readonly text: string; readonly voteCount: number | null }>;
     readonly multiple: boolean;
+    readonly changeable: boolean;
     readonly endsAt: string;
     readonly endless: boolean;
     readonly ended: boolean;
@@ -152,7 +153,7 @@ export type PostContent = {
     } | null;
   } | null;
 };
-export const postContentFragment = "fragment PostContent on Post{id text contentWarning sensitive editedAt quotePolicy viewerForbiddenInteractions viewerFilters{title action contexts}language remote{url emojis{shortcode staticUrl}}media{...Media}linkPreview{url title description image{previewUrl width height}}poll{options{text voteCount}multiple endsAt endless ended voterCount viewerChoices changedAfterVoting}quote{state post{id url createdAt text contentWarning sensitive editedAt viewerFilters{title action contexts}poll{ended}media{previewUrl description playback{type}}author{handle name}}}}";
+export const postContentFragment = "fragment PostContent on Post{id text contentWarning sensitive editedAt quotePolicy viewerForbiddenInteractions viewerFilters{title action contexts}language remote{url emojis{shortcode staticUrl}}media{...Media}linkPreview{url title description image{previewUrl width height}}poll{options{text voteCount}multiple changeable endsAt endless ended voterCount viewerChoices changedAfterVoting}quote{state post{id url createdAt text contentWarning sensitive editedAt viewerFilters{title action contexts}poll{ended}media{previewUrl description playback{type}}author{handle name}}}}";
 
 export type Post = PostContent & {
   readonly id: string;

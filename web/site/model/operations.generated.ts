@@ -32,6 +32,7 @@ export type MediaInput = {
 };
 
 export type PollInput = {
+  readonly changeable?: boolean | null;
   readonly hidesTotals?: boolean | null;
   readonly multiple?: boolean | null;
   readonly options: ReadonlyArray<string>;

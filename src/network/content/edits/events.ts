@@ -1,7 +1,7 @@
 import { defineEvent, isId, isText, type EventType } from '../../../events/event-types.ts';
 import { userIdOf, type UserId } from '../../../events/ids.ts';
 import type { AccountKey } from '../../../platform/handle.ts';
-import { isFederated, isPostDetails, mentionedKeys, type PostDetails, hasChannelOrTopics } from '../posts/details.ts';
+import { isFederated, isPostDetails, mentionedKeys, type PostDetails, hasChannelOrTopics, needsGeneration9 } from '../posts/details.ts';
 import { editedElsewhereAt, isPostHistory } from '../posts/history.ts';
 import type { PostHistory, PostRow } from '../../model/rows/post-row.ts';
 import type { PostId } from '../../model/values/post-id.ts';
@@ -58,9 +58,9 @@ export const editEvents = {
     version: 6,
     generation: 9,
     // Version 1 could not change a poll, and had no history or data. Version 2 had no channel or topics, and version 3 no corrections.
-    // In version 4, a correction had no `editedAt`. Version 5 had no `resolvedNames`.
+    // In version 4, a correction had no `editedAt`. Version 5 had no `resolvedNames` or changeable poll.
     oldest({ details, history, isCorrection }) {
-      if (details?.resolvedNames) return { version: 6, generation: 9 };
+      if (needsGeneration9(details)) return { version: 6, generation: 9 };
       if (isCorrection) return history?.editedAt === undefined ? { version: 4, generation: 7 } : { version: 5, generation: 8 };
       if (hasChannelOrTopics(details)) return { version: 3, generation: 6 };
       return (details?.poll ?? details?.data ?? history) || isFederated(details) || hasClips(details?.media)

@@ -1,4 +1,4 @@
-import { accept, defineCommand, reject, type EventHandlers } from '../../../actors/decider.ts';
+import { accept, defineCommand, reject, type CommandOf, type EventHandlers } from '../../../actors/decider.ts';
 import { field } from '../../../events/fields.ts';
 import { IdSet } from '../../../actors/id-set.ts';
 import { limits } from '../../../config/limits.ts';
@@ -9,7 +9,7 @@ import { onFinalDeletion } from '../posts/final-deletion.ts';
 export interface PollsState {
   openPolls: IdSet | undefined;
   votedIn: IdSet | undefined;
-  /** How often a choice was added to each vote. */
+  /** How often each vote was replaced. For a remote user, that is the number of added choices. */
   addedChoices: Record<PostId, number> | null;
 }
 
@@ -20,23 +20,28 @@ const choice = field.integer.where((index) => index >= 0 && index < limits.remot
 /** `isLate` means that the poll has expired by the gateway's clock. Only a retry of an accepted vote can then succeed. */
 const vote = defineCommand('Vote', {
   format: 6,
+  requiredFormat: ({ replaces }) => replaces && 11,
   fields: {
     postId: field.id(parsePostId),
     choices: choice.list().where((choices) => choices.length > 0),
     isLate: field.boolean.orElse(false),
     /** `choices` are those of the user's vote, and one more. */
     addsChoice: field.flag,
+    /** The poll is changeable, and has counted an earlier vote of the user. */
+    replaces: field.flag,
   },
   fingerprint: ['postId', 'choices'],
   conflictKey: ({ postId }) => postId,
-  decide({ postId, choices, isLate, addsChoice }, state: PollsState) {
+  decide({ postId, choices, isLate, addsChoice, replaces }, state: PollsState) {
     if (isLate) return reject('poll-ended');
     // The count shows that no other choice was added in the meantime.
-    if (addsChoice && choices.length === (state.addedChoices?.[postId] ?? 0) + 2)
+    if (replaces || (addsChoice && choices.length === (state.addedChoices?.[postId] ?? 0) + 2))
       return accept({ type: 'VoteReplaced', postId }, { type: 'PollVoted', postId, choices });
     return state.votedIn?.has(postId) ? reject('already-voted') : accept({ type: 'PollVoted', postId, choices });
   },
 });
+
+export type Vote = CommandOf<typeof vote>;
 
 const endPoll = defineCommand('EndPoll', {
   format: 6,

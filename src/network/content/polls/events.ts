@@ -8,7 +8,7 @@ import { keepEdits } from '../posts/undo.ts';
 export type PollVoted = { readonly type: 'PollVoted'; readonly postId: PostId; readonly choices?: readonly number[] };
 
 export const pollEvents = {
-  /** Precedes the `PollVoted` that adds a choice to a remote user's vote. */
+  /** Precedes the `PollVoted` that changes a vote, or that adds a choice to a remote user's vote. */
   VoteReplaced: defineEvent('VoteReplaced', {
     generation: 5,
     fields: { postId: field.id(parsePostId) },

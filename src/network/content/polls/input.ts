@@ -28,6 +28,7 @@ export interface PollInput {
   readonly seconds: number;
   readonly multiple?: boolean | null;
   readonly hidesTotals?: boolean | null;
+  readonly changeable?: boolean | null;
 }
 
 export function parseChoices(input: readonly number[], { options, multiple }: Poll): number[] {
@@ -42,7 +43,13 @@ export function parseChoices(input: readonly number[], { options, multiple }: Po
  * Validates the poll of a new post.
  * @throws BAD_USER_INPUT
  */
-export function parsePoll({ options, seconds, multiple, hidesTotals }: PollInput, clock: Clock): Poll {
+export function parsePoll({ options, seconds, multiple, hidesTotals, changeable }: PollInput, clock: Clock): Poll {
   const end = parseDuration(seconds, clock.now());
-  return { options: parseOptions(options), ...end, ...(multiple && { multiple }), ...(hidesTotals && { hidesTotals }) };
+  return {
+    options: parseOptions(options),
+    ...end,
+    ...(multiple && { multiple }),
+    ...(hidesTotals && { hidesTotals }),
+    ...(changeable && { changeable }),
+  };
 }

@@ -1,4 +1,5 @@
 import type { UserId } from '../../../events/ids.ts';
+import { packEventPosition, type Position } from '../../../events/position.ts';
 import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import type { PostId } from '../../model/values/post-id.ts';
@@ -39,4 +40,15 @@ export async function findTallies(db: Queryable, viewer: UserId | null, posts: r
     values: [plainArray(posts), viewer],
   });
   return found.map(({ tally }) => tally);
+}
+
+/** Whether the poll has counted the vote or the change in this commit, or a later one. */
+export async function wasVoteCounted(db: Queryable, post: PostId, voter: UserId, { commit }: Position): Promise<boolean> {
+  const isSince = 'post_id = $1 and user_id = $2 and place >= $3::bigint';
+  const [found] = await db.query<{ counted: boolean }>({
+    name: 'vote-counted',
+    text: `select exists (select from ${live}.votes where ${isSince}) or exists (select from ${live}.vote_changes where ${isSince}) as counted`,
+    values: [post, voter, String(packEventPosition(commit, 0))],
+  });
+  return found!.counted;
 }

@@ -37,7 +37,10 @@ export const reportedTotalsState: NonNullable<FeatureParts['state']> = {
   ],
 };
 
-/** Reports have no order, but votes only accumulate. `isReset` is for an edit, after which other servers start to count again. */
+/**
+ * Reports have no order, but voters only accumulate. With the same voters, a report differs if someone has changed their vote. `isReset` is
+ * for an edit, after which other servers start to count again.
+ */
 export async function saveReportedTotals(
   db: Queryable,
   postId: PostId,
@@ -48,7 +51,7 @@ export async function saveReportedTotals(
   await db.query({
     name: 'save-reported-totals',
     text: `insert into starling.remote_poll_totals as old values ($1, $2, $3, $4) on conflict (post_id)
-      do update set votes = $2, voters = $3, reported_at = $4 where $5 or ($3, $2) > (old.voters, old.votes)`,
+      do update set votes = $2, voters = $3, reported_at = $4 where $5 or $3 > old.voters or ($3 = old.voters and $2 <> old.votes)`,
     values: [postId, `{${votes.join()}}`, voters, Math.round(now), isReset],
   });
 }

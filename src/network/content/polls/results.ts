@@ -7,6 +7,7 @@ export interface PollResults {
   /** `voteCount` is null while the totals are hidden. */
   readonly options: readonly { readonly text: string; readonly voteCount: number | null }[];
   readonly multiple: boolean;
+  readonly changeable: boolean;
   readonly endsAt: number;
   readonly endless: boolean;
   readonly ended: boolean;
@@ -16,7 +17,7 @@ export interface PollResults {
 }
 
 export function toPollResults(
-  { options, endsAt, multiple, hidesTotals, imported }: Poll,
+  { options, endsAt, multiple, changeable, hidesTotals, imported }: Poll,
   { ended, voterCount, voteCounts, own, hasEarlierVotes }: Tally,
 ): PollResults {
   return {
@@ -25,6 +26,7 @@ export function toPollResults(
       voteCount: hidesTotals && !ended ? null : (voteCounts[index] ?? 0) + (imported?.votes[index] ?? 0),
     })),
     multiple: multiple ?? false,
+    changeable: changeable ?? false,
     endsAt,
     endless: endsAt === endlessPollTime,
     ended,

@@ -1,17 +1,18 @@
 import DataLoader from 'dataloader';
 import { sendCommand } from '../../../gateway/send-command.ts';
-import { viewerOf } from '../../../gateway/context.ts';
+import { viewerOf, type CommandResult } from '../../../gateway/context.ts';
 import type { MaybePromise } from '../../../platform/maybe-promise.ts';
 import type { Context } from '../../model/context.ts';
 import { findPost } from '../../model/lookups.ts';
 import type { PostId } from '../../model/values/post-id.ts';
-import { waitForAtLeast } from '../../model/read-your-writes.ts';
+import { waitForAtLeast, waitForLogTail } from '../../model/read-your-writes.ts';
 import { fail, toResult } from '../../model/result.ts';
 import type { PostRow } from '../../model/rows/post-row.ts';
 import type { PostActionInput } from '../posts/input.ts';
 import type { PostResult } from '../posts/result.ts';
+import type { Vote } from './commands.ts';
 import { parseChoices } from './input.ts';
-import { findTallies, type Tally } from './queries.ts';
+import { findTallies, wasVoteCounted, type Tally } from './queries.ts';
 import { toPollResults, isChosen, type PollResults } from './results.ts';
 import { checkReaction } from '../posts/targets.ts';
 import { withReportedTotals } from './reported-totals.ts';
@@ -21,22 +22,38 @@ export interface VoteInput extends PostActionInput {
   readonly choices: readonly number[];
 }
 
-export async function voteInPoll(context: Context, input: VoteInput, options: { readonly addsChoice?: true } = {}): Promise<PostResult> {
-  viewerOf(context);
+/** `remote` is set for a remote user, whose vote is final. */
+export async function voteInPoll(context: Context, input: VoteInput, remote?: Pick<Vote, 'addsChoice'>): Promise<PostResult> {
+  const voter = viewerOf(context);
   const post = await findPost(input.id, context);
   if (!post?.poll) return fail(post ? 'no-poll' : 'post-not-found', 'id');
   const refusal = await checkReaction(context, post, 'id');
   if (refusal) return refusal;
   const choices = parseChoices(input.choices, post.poll);
   const isLate = context.services.clock.now() >= post.poll.endsAt;
-  const outcome = await sendCommand(context, { type: 'Vote', postId: post.id, choices, isLate, ...options }, input.commandId);
+  const vote = { type: 'Vote', postId: post.id, choices, isLate, ...remote } as const;
+  const isChangeable = post.poll.changeable && !remote;
+  const outcome = await (isChangeable ? sendChangeableVote : sendCommand)(context, vote, input.commandId);
   const result = toResult(outcome, 'id', { postId: post.id });
   if (!result.ok) return result;
   await context.services.markReadByReaction(context, post);
   // The vote counts only if it precedes the end of the poll in the log, which the voter's actor cannot know.
   await waitForAtLeast(context, ['network'], result.position);
-  const wasCounted = (await loadTally(context, post.id))?.own;
+  const wasCounted = await wasVoteCounted(context.services.database, post.id, voter, result.position!);
   return wasCounted ? result : { ...fail('poll-ended', 'id'), commandId: result.commandId };
+}
+
+/** Only a vote that the poll has counted can be replaced. The first vote may still be on its way, which the second attempt finds. */
+async function sendChangeableVote(context: Context, vote: Vote, commandId: VoteInput['commandId']): Promise<CommandResult> {
+  const { services, viewerId } = context;
+  const send = async () => {
+    const [tally] = await findTallies(services.database, viewerId, [vote.postId]);
+    return sendCommand(context, { ...vote, ...(tally?.own && { replaces: true }) }, commandId);
+  };
+  const outcome = await send();
+  if (outcome.accepted || outcome.rejection !== 'already-voted') return outcome;
+  await waitForLogTail(services);
+  return send();
 }
 
 /** Records one choice of a remote user. Their other choices may be arriving at the same time. */

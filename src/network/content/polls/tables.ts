@@ -1,8 +1,9 @@
 import { readModelTable } from '../../model/declarations/table.ts';
 import { rowsIfPostHas } from '../posts/parts.ts';
-import { wasDeleted } from '../../identity/accounts/inactive-accounts.ts';
+import { ballotColumns, missesDeadline, toBallotRow } from './ballot.ts';
 import { pollTotals, voteCounters } from './totals.ts';
-import { pollBefore, pollVersions } from './versions.ts';
+import { pollVersions } from './versions.ts';
+import { voteChanges } from './vote-changes.ts';
 
 /** The end time of each poll. The options are stored in the post's row. */
 const polls = readModelTable({
@@ -38,36 +39,17 @@ const polls = readModelTable({
   onAccountDeletion: 'in-batches',
 });
 
-/** Valid votes. A vote must precede both the poll's end time and its `PollEnded` event, so clock skew cannot change a published result. */
+/** Valid votes. A row has the position of the user's first vote, and the choices of their latest: see vote-changes.ts. */
 const votes = readModelTable({
   name: 'votes',
-  columns: {
-    post_id: 'uuid not null',
-    user_id: 'uuid not null',
-    place: 'bigint not null',
-    voted_at: 'bigint not null',
-    // One bit for each option.
-    choices: 'int not null',
-  },
+  columns: ballotColumns,
   key: ['post_id', 'user_id'],
   indexes: { votes_by_user: '(user_id, place)', votes_by_poll: '(post_id, place)' },
-  addedBy: {
-    PollVoted: ({ postId, choices = [] }, { user, time }) => ({
-      post_id: postId,
-      user_id: user,
-      voted_at: time,
-      choices: choices.reduce((bits, choice) => bits | (1 << choice), 0),
-    }),
-  },
-  unless: `not exists (select from schema.polls where polls.post_id = new.post_id
-    and new.voted_at < (${pollBefore('schema', 'new')} -> 'endsAt')::bigint
-    and (ended is null or new.place < ended) and not ${wasDeleted('polls.author_id')})`,
-  removedBy: {
-    PostDeleted: ({ postId }) => ({ post_id: postId }),
-    VoteReplaced: ({ postId }, { user }) => ({ post_id: postId, user_id: user }),
-  },
+  addedBy: { PollVoted: toBallotRow },
+  unless: missesDeadline,
+  removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
   countedIn: voteCounters,
   onAccountDeletion: { deleteBy: ['user_id'] },
 });
 
-export const pollTables = [polls, pollVersions, pollTotals, votes];
+export const pollTables = [polls, pollVersions, pollTotals, votes, voteChanges];

@@ -110,9 +110,12 @@ export function mentionedKeys(post: {
   return [...new Set(localNamesIn(post.text).flatMap((name) => keyOfName(name, resolvedNames) ?? []))];
 }
 
+export const needsGeneration9 = (details: PostDetails | undefined): boolean =>
+  (details?.resolvedNames ?? details?.poll?.changeable) !== undefined;
+
 /** For a command's `requiredFormat`. */
 export const formatOfDetails = ({ details }: { readonly details?: PostDetails | undefined }): number | undefined =>
-  details?.resolvedNames && 11;
+  needsGeneration9(details) ? 11 : undefined;
 
 /** Whether a new post notifies nobody, because it was written elsewhere before. */
 export const isSilent = ({

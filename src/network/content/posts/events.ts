@@ -4,7 +4,7 @@ import { isOperatorField, operatorField, type OperatorFlag } from '../../model/v
 import type { UserId } from '../../../events/ids.ts';
 import type { PostId } from '../../model/values/post-id.ts';
 import type { PostHistory } from '../../model/rows/post-row.ts';
-import { isFederated, isPostDetails, isPublicOrUnlisted, type PostDetails, hasChannelOrTopics } from './details.ts';
+import { isFederated, isPostDetails, isPublicOrUnlisted, type PostDetails, hasChannelOrTopics, needsGeneration9 } from './details.ts';
 import { isPostHistory } from './history.ts';
 import { eraseContent, postKey, removedImagesRule, votesKey, deleteIfErased } from './redaction.ts';
 import { hasClips } from '../../model/values/image.ts';
@@ -54,7 +54,7 @@ export const postEvents = {
       ],
     },
     oldest({ details, history }) {
-      if (details?.resolvedNames) return { version: 8, generation: 9 };
+      if (needsGeneration9(details)) return { version: 8, generation: 9 };
       if (details?.editedAt !== undefined) return { version: 7, generation: 8 };
       if (details?.externalId !== undefined || (history && (details?.migratedId ?? details?.channel))) return { version: 6, generation: 7 };
       if (details?.migratedId !== undefined || hasChannelOrTopics(details)) return { version: 5, generation: 6 };
@@ -88,7 +88,7 @@ export const postEvents = {
     },
     // Version 1 had no details, version 2 had fewer, version 3 had no history, data or quote policy, and version 4 had no `migratedId`,
     // channel or topics. Version 5 had no `externalId`, and its history was neither migrated nor in a channel.
-    // Version 6 had no `editedAt` in its details, and version 7 no `resolvedNames`. The other fields are the same.
+    // Version 6 had no `editedAt` in its details, and version 7 no `resolvedNames` or changeable poll. The other fields are the same.
     upcasters: {
       1: (fields) => fields,
       2: (fields) => fields,

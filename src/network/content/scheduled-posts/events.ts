@@ -2,7 +2,7 @@ import { defineEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
 import { removedRows } from '../../model/declarations/loss-rule.ts';
 import { parsePostId } from '../../model/values/post-id.ts';
-import { isRequestedDetails, type PostDetails, hasChannelOrTopics } from '../posts/details.ts';
+import { isRequestedDetails, type PostDetails, hasChannelOrTopics, needsGeneration9 } from '../posts/details.ts';
 import { eraseContent, isErasedPost } from '../posts/redaction.ts';
 import { parseScheduleId, type ScheduleId } from './schedule-id.ts';
 import { withAddedField } from '../../../events/added-field.ts';
@@ -21,7 +21,7 @@ const keepUnpublished: CarryOver = {
 };
 
 function oldestScheduled({ details, withServerKey }: { readonly details?: PostDetails; readonly withServerKey?: true }) {
-  if (details?.resolvedNames) return { version: 3, generation: 9 };
+  if (needsGeneration9(details)) return { version: 3, generation: 9 };
   if (withServerKey || hasChannelOrTopics(details)) return { version: 2, generation: 6 };
   return { version: 1, generation: 5 };
 }
@@ -30,7 +30,7 @@ const latestScheduled = defineEvent('PostScheduled', {
   version: 3,
   generation: 9,
   oldest: oldestScheduled,
-  // Version 1 had no `withServerKey`, channel or topics, and version 2 no `resolvedNames`.
+  // Version 1 had no `withServerKey`, channel or topics, and version 2 no `resolvedNames` or changeable poll.
   upcasters: { 1: (stored) => [...stored, null], 2: (stored) => stored },
   fields: {
     scheduleId: field.id(parseScheduleId),

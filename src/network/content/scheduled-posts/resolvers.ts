@@ -29,7 +29,13 @@ export const resolvers = {
     media: ({ details }) => details.media?.map((image) => ({ ...image, signed: true as const })) ?? [],
     pollOptions: ({ details }) => details.poll?.options ?? [],
     poll: ({ details: { poll } }) =>
-      poll && { options: poll.options, seconds: poll.seconds!, multiple: poll.multiple ?? false, hidesTotals: poll.hidesTotals ?? false },
+      poll && {
+        options: poll.options,
+        seconds: poll.seconds!,
+        multiple: poll.multiple ?? false,
+        hidesTotals: poll.hidesTotals ?? false,
+        changeable: poll.changeable ?? false,
+      },
     inReplyTo: ({ parentId }, _, { loaders }) => parentId && loaders.posts.load(parentId),
     quotedPost: ({ details }, _, { loaders }) => details.quote && loaders.posts.load(details.quote.postId),
     failure: ({ failure, ruleMessage }) =>

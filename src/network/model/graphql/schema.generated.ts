@@ -586,6 +586,7 @@ export interface PollInput {
   readonly seconds: number;
   readonly multiple?: boolean | null;
   readonly hidesTotals?: boolean | null;
+  readonly changeable?: boolean | null;
 }
 
 export interface ProfileFieldInput {
@@ -2060,6 +2061,7 @@ export interface ObjectTypes {
     readonly url: string;
   };
   Poll: {
+    readonly changeable: boolean;
     readonly changedAfterVoting: boolean;
     readonly ended: boolean;
     readonly endless: boolean;
@@ -2482,6 +2484,7 @@ export interface ObjectTypes {
     readonly node: Source<'Run'>;
   };
   ScheduledPoll: {
+    readonly changeable: boolean;
     readonly hidesTotals: boolean;
     readonly multiple: boolean;
     readonly options: ReadonlyArray<string>;

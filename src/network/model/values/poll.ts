@@ -11,6 +11,8 @@ export interface Poll {
   readonly seconds?: number;
   readonly multiple?: true;
   readonly hidesTotals?: true;
+  /** Local voters can change their votes until the poll ends. */
+  readonly changeable?: true;
   /** The votes that the poll received on the network it was imported from. */
   readonly imported?: { readonly votes: readonly number[]; readonly voters: number };
 }
@@ -36,7 +38,13 @@ export function isValidPoll({ options, imported }: Pick<Poll, 'options' | 'impor
 }
 
 /** Omits `endsAt`, which differs between retries of the same command. */
-export const pollFingerprintFields = ({ options, seconds = 0, multiple, hidesTotals }: Poll) => [options, seconds, !multiple, !hidesTotals];
+export const pollFingerprintFields = ({ options, seconds = 0, multiple, hidesTotals, changeable }: Poll) => [
+  options,
+  seconds,
+  !multiple,
+  !hidesTotals,
+  ...(changeable ? [changeable] : []),
+];
 
 /** The `endsAt` of a remote poll that has no end. */
 export const endlessPollTime = Date.UTC(9999, 0, 1);

@@ -12,6 +12,14 @@ describe('Vote', () => {
       .when(vote)
       .isAcceptedWith(voted));
   test('rejects a second vote', () => given(annRegistered, voted).when(vote).isRejectedWith('already-voted'));
+  test('replaces a vote', () =>
+    given(annRegistered, { ...voted, choices: [1] })
+      .when({ ...vote, replaces: true })
+      .isAcceptedWith({ type: 'VoteReplaced', postId: post1 }, voted));
+  test('rejects a late change', () =>
+    given(annRegistered, voted)
+      .when({ ...vote, replaces: true, isLate: true })
+      .isRejectedWith('poll-ended'));
   test('rejects a late vote', () =>
     given(annRegistered)
       .when({ ...vote, isLate: true })

@@ -53,7 +53,7 @@ export function DraftPoll({ draftKey }: { readonly draftKey: string }) {
   if (!poll) return null;
   const change = (part: Partial<PollInput>) => saveDraft(draftKey, { poll: { ...poll, ...part } });
   const options = poll.options.length < optionsMax && poll.options.every(Boolean) ? [...poll.options, ''] : poll.options;
-  const checkbox = (name: 'multiple' | 'hidesTotals', text: string) => (
+  const checkbox = (name: 'multiple' | 'hidesTotals' | 'changeable', text: string) => (
     <label>
       <input type="checkbox" checked={poll[name] ?? false} onChange={() => change({ [name]: !poll[name] })} />
       {text}
@@ -84,6 +84,7 @@ export function DraftPoll({ draftKey }: { readonly draftKey: string }) {
       </select>
       {checkbox('multiple', t('polls.multiple'))}
       {checkbox('hidesTotals', t('polls.hideResults'))}
+      {checkbox('changeable', t('polls.changeable'))}
       {withoutEmptyOptions(poll).options.length >= 2 && !isValidPoll(poll) && (
         <p class="error" role="alert">
           {t('polls.invalid', { options: optionsMax, max: graphemesMax })}

@@ -18,12 +18,13 @@ const percent = new Intl.NumberFormat(locale, { style: 'percent' });
 export function PollCard({ id, poll }: { readonly id: string; readonly poll: Poll }) {
   const [choices, setChoices] = useState<readonly number[]>([]);
   const [isPeeking, setPeeking] = useState(false);
+  const [isChanging, setChanging] = useState(false);
   const [isBusy, setBusy] = useState(false);
   const form = useRef<HTMLFormElement>(null);
   const { options, multiple, ended, endsAt, voterCount, viewerChoices } = poll;
   const remote = cachedPost(id).value?.remote;
   const deadline = poll.endless ? t('fediverse.endlessPoll') : t('polls.openUntil', { when: fullTime(endsAt) });
-  const canVote = !ended && viewerChoices.length === 0;
+  const canVote = !ended && (viewerChoices.length === 0 || isChanging);
   const areResultsHidden = options[0]!.voteCount === null;
   const isReady = choices.length > 0 && !isBusy && !isPeeking;
 
@@ -40,6 +41,7 @@ export function PollCard({ id, poll }: { readonly id: string; readonly poll: Pol
       .then(({ changePost }) => changePost(voteMutation, { id, choices }))
       .catch(({ message }: ApiError) => (showToast(message), refreshPost(id)));
     setBusy(false);
+    setChanging(false);
   };
   return (
     // A click in here does not open the post.
@@ -74,7 +76,12 @@ export function PollCard({ id, poll }: { readonly id: string; readonly poll: Pol
           {t('polls.vote')}
         </button>
       )}
-      {canVote && !areResultsHidden && (
+      {!ended && poll.changeable && viewerChoices.length > 0 && (
+        <button class="button small" type="button" onClick={() => (setChoices(viewerChoices), setChanging(!isChanging))}>
+          {isChanging ? t('common.cancel') : t('polls.changeVote')}
+        </button>
+      )}
+      {canVote && !isChanging && !areResultsHidden && (
         <button class="button small" type="button" aria-pressed={isPeeking} onClick={() => (setPeeking(!isPeeking), void refreshPost(id))}>
           {t('polls.results')}
         </button>

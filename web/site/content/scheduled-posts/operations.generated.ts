@@ -37,6 +37,7 @@ export type MediaInput = {
 };
 
 export type PollInput = {
+  readonly changeable?: boolean | null;
   readonly hidesTotals?: boolean | null;
   readonly multiple?: boolean | null;
   readonly options: ReadonlyArray<string>;
@@ -72,6 +73,7 @@ export type ScheduledPost = {
     readonly seconds: number;
     readonly multiple: boolean;
     readonly hidesTotals: boolean;
+    readonly changeable: boolean;
   } | null;
   readonly media: ReadonlyArray<Media & { readonly id: string }>;
   readonly inReplyTo: { readonly author: { readonly name: string } } | null;
@@ -79,7 +81,7 @@ export type ScheduledPost = {
   readonly quotedPost: { readonly url: string } | null;
   readonly failure: UserError | null;
 };
-export const scheduledPostFragment = "fragment ScheduledPost on ScheduledPost{id scheduledAt text contentWarning visibility poll{options seconds multiple hidesTotals}media{id ...Media}inReplyTo{author{name}}channel{id name access}quotedPost{url}failure{...UserError}}";
+export const scheduledPostFragment = "fragment ScheduledPost on ScheduledPost{id scheduledAt text contentWarning visibility poll{options seconds multiple hidesTotals changeable}media{id ...Media}inReplyTo{author{name}}channel{id name access}quotedPost{url}failure{...UserError}}";
 
 export type ScheduledPostsQuery = { readonly scheduledPosts: ReadonlyArray<ScheduledPost> };
 export const scheduledPostsQuery = (
