@@ -26,6 +26,7 @@ export const contentStories: Readonly<Record<string, Story>> = {
     await client.mutate('star', 'deletePost', { id });
     await client.mutate('newcomer', 'setDefaultQuotePolicy', { policy: 'NOBODY' });
     await client.mutate('newcomer', 'vote', { id: '<poll>', choices: [0] });
+    await client.mutate('star', 'closePoll', { id: await createPost(client, 'star', { poll: { options: ['a', 'b'], seconds: 600 } }) });
     await client.mutateEach('newcomer', 'like unlike repost undoRepost bookmark removeBookmark followThread unfollowThread', {
       id: '<post>',
     });

@@ -68,6 +68,22 @@ export const pollsTexts = {
     ja: '投票を変更',
     ar: 'تغيير الصوت',
   },
+  'polls.close': {
+    en: 'End poll',
+    de: 'Umfrage beenden',
+    es: 'Finalizar la encuesta',
+    fr: 'Clore le sondage',
+    ja: 'アンケートを終了',
+    ar: 'إنهاء الاستطلاع',
+  },
+  'polls.closeHint': {
+    en: 'Nobody can vote after this, and the voters are notified of the result. You cannot reopen the poll.',
+    de: 'Danach kann niemand mehr abstimmen, und die Teilnehmenden werden über das Ergebnis benachrichtigt. Du kannst die Umfrage nicht wieder öffnen.',
+    es: 'Nadie podrá votar después, y se notificará el resultado a quienes votaron. No podrás reabrir la encuesta.',
+    fr: 'Plus personne ne pourra voter, et les votants seront informés du résultat. Tu ne pourras pas rouvrir le sondage.',
+    ja: '以後は誰も投票できなくなり、投票した人に結果が通知されます。アンケートは再開できません。',
+    ar: 'لن يتمكن أحد من التصويت بعد ذلك، وسيُشعَر المصوّتون بالنتيجة. لا يمكنك إعادة فتح الاستطلاع.',
+  },
   'polls.results': { en: 'Results', de: 'Ergebnis', es: 'Resultados', fr: 'Résultats', ja: '結果', ar: 'النتائج' },
   'polls.voters': {
     en: { one: '{count} voter', other: '{count} voters' },

@@ -87,4 +87,11 @@ export function edits(stage: () => Stage): void {
     await linnet.getByText('Never100%').waitFor();
     await linnet.getByRole('button', { name: 'Change vote' }).waitFor();
   });
+
+  test('ends a poll early, which a voter sees at once', async () => {
+    await choose(siskin, /When do we sing/, 'End poll');
+    await press(siskin, 'End poll');
+    for (const window of [siskin, linnet]) await window.getByText('This poll has ended.').waitFor();
+    expect(await linnet.getByRole('button', { name: 'Change vote' }).count()).toBe(0);
+  });
 }

@@ -267,7 +267,7 @@ export const generators: Partial<Record<Command['type'], Generator>> = {
     ...(!state.isRemote && own('PollVoted') && oneIn(2) && { ...own('PollVoted'), choices: [below(2)], replaces: true }),
     ...(state.isRemote && own('PollVoted') && oneIn(2) && { ...own('PollVoted'), choices: [0, 1], addsChoice: true }),
   }),
-  EndPoll: ownPost,
+  EndPoll: ({ own, oneIn }) => ({ ...own('PostCreated'), ...(oneIn(2) && { closedAt: 9 }) }),
   AttachLinkPreview: newPreview,
   RemoveLinkPreview: ({ own }) => ({ ...own('LinkPreviewAttached'), hasPreview: true }),
   SetQuotePolicy: ({ own, pick }) => ({ ...own('PostCreated'), policy: pick(['everybody', 'followers', 'nobody']) }),

@@ -390,6 +390,21 @@ describe('an edit', async () => {
   });
 });
 
+test("a remote user's vote is final, and closing the poll sends its result", async () => {
+  const eve = await followed('voter');
+  await send(eve, 'Follow', uriOf(ada));
+  const poll = { options: ['Tea', 'Cake'], seconds: 3_600, changeable: true, hidesTotals: true };
+  const { id } = await ada.post('Which?', { poll });
+  const inReplyTo = `${system.origin}/objects/${id}`;
+  for (const name of poll.options)
+    await send(eve, 'Create', eve.note('', { name, content: undefined, inReplyTo, to: [uriOf(ada)], cc: [] }));
+  expect(await ada.act('closePoll', `id: "${id}"`)).toBeUndefined();
+  await system.settled();
+  const { endsAt } = (await readPost(ada, id, 'poll { endsAt }'))['poll'];
+  const oneOf = [{ replies: { totalItems: 1 } }, { replies: { totalItems: 0 } }];
+  expect(peer.received.at(-1)).toMatchObject({ type: 'Update', object: { id: inReplyTo, endTime: endsAt, closed: endsAt, oneOf } });
+});
+
 test('a poll in a direct message keeps its options as text', async () => {
   const eve = peer.user('pollster');
   await publish(eve, 'Which?', { type: 'Question', oneOf: options, to: [uriOf(ben)], cc: [] });

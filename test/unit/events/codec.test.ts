@@ -986,6 +986,7 @@ test.each<[json: string, event: DomainEvent]>([
     `["PostCreated",8,"${postId}","Hi",null,null,{"poll":{"options":["a","b"],"endsAt":9,"changeable":true}}]`,
     { type: 'PostCreated', postId, text: 'Hi', details: { poll: { options: ['a', 'b'], endsAt: 9, changeable: true } } },
   ],
+  [`["PollEnded",2,"${postId}",9]`, { type: 'PollEnded', postId, closedAt: 9 }],
   [`["PostCreated",7,"${postId}","Hi",null,null,{"editedAt":9}]`, { type: 'PostCreated', postId, text: 'Hi', details: { editedAt: 9 } }],
   [
     `["PostEdited",5,"${postId}",1,"Hi",null,null,{"editedAt":9},true]`,

@@ -113,6 +113,14 @@ export const postErrorTexts = {
     ja: 'この投稿はサイトの運営が取り下げたため、運営だけが復元できます。',
     ar: 'أزال القائمون على هذا الموقع هذا المنشور، ولا يمكن لغيرهم استعادته.',
   },
+  'error.cannotCloseOthers': {
+    en: 'You can only end your own polls.',
+    de: 'Du kannst nur deine eigenen Umfragen beenden.',
+    es: 'Solo puedes finalizar tus propias encuestas.',
+    fr: 'Tu ne peux clore que tes propres sondages.',
+    ja: '終了できるのは自分のアンケートだけです。',
+    ar: 'يمكنك إنهاء استطلاعاتك فقط.',
+  },
   'error.alreadyVoted': {
     en: 'You have already voted.',
     de: 'Du hast schon abgestimmt.',

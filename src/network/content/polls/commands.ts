@@ -43,12 +43,15 @@ const vote = defineCommand('Vote', {
 
 export type Vote = CommandOf<typeof vote>;
 
+/** `closedAt` is set if the author ends the poll early. */
 const endPoll = defineCommand('EndPoll', {
   format: 6,
-  fields: { postId: field.id(parsePostId) },
+  requiredFormat: ({ closedAt }) => (closedAt === undefined ? undefined : 11),
+  fields: { postId: field.id(parsePostId), closedAt: field.integer.optional() },
   fingerprint: ['postId'],
   conflictKey: ({ postId }) => postId,
-  decide: ({ postId }, state: PollsState) => (state.openPolls?.has(postId) ? accept({ type: 'PollEnded', postId }) : accept()),
+  decide: ({ postId, closedAt }, state: PollsState) =>
+    state.openPolls?.has(postId) ? accept({ type: 'PollEnded', postId, ...(closedAt !== undefined && { closedAt }) }) : accept(),
 });
 
 const handlers: EventHandlers<PollsState> = {

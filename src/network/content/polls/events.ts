@@ -1,11 +1,16 @@
+import { withAddedField } from '../../../events/added-field.ts';
 import { defineEvent, isId } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
 import { parsePostId, type PostId } from '../../model/values/post-id.ts';
+import { describedAs } from '../../model/declarations/withdrawal.ts';
 import { votesKey } from '../posts/redaction.ts';
 import { keepEdits } from '../posts/undo.ts';
 
 /** Appended to the voter's stream. `choices` has zero-based option indexes, and is absent if it has been erased. */
 export type PollVoted = { readonly type: 'PollVoted'; readonly postId: PostId; readonly choices?: readonly number[] };
+
+/** Otherwise, a recovery would reopen a poll whose result has been published. */
+const keepClosings = { ...keepEdits, describe: describedAs('closed poll') };
 
 export const pollEvents = {
   /** Precedes the `PollVoted` that changes a vote, or that adds a choice to a remote user's vote. */
@@ -46,11 +51,22 @@ export const pollEvents = {
     ifUndone: keepEdits,
     ifLost: 'harmless',
   }),
-  /** Appended to the author's stream when the poll expires. */
-  PollEnded: defineEvent('PollEnded', {
-    generation: 4,
-    fields: { postId: field.id(parsePostId) },
-    affects: ['subscriptions'],
-    ifUndone: 'harmless',
-  }),
+  /** Appended to the author's stream when the poll expires, or when its author closes it at `closedAt`, in milliseconds since the epoch. */
+  PollEnded: withAddedField(
+    4,
+    defineEvent('PollEnded', {
+      version: 2,
+      generation: 9,
+      fields: { postId: field.id(parsePostId), closedAt: field.integer.optional() },
+      affects: ['subscriptions'],
+      ifUndone: (event) => (event['closedAt'] === undefined ? 'harmless' : keepClosings),
+      ifLost: {
+        recreate: [
+          `select a.author_id as owner, post_id as "postId", a.closed_at::float8 as "closedAt"
+          from live.polls a join rebuilt.polls b using (post_id) where a.closed_at is not null and b.ended is null`,
+        ],
+        otherwise: 'harmless',
+      },
+    }),
+  ),
 };

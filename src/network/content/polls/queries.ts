@@ -10,6 +10,8 @@ import { selectRewordings } from './versions.ts';
 export interface Tally {
   /** Whether `PollEnded` has been recorded. */
   readonly ended: boolean;
+  /** When the author closed the poll early, in milliseconds since the epoch. */
+  readonly closedAt: number | null;
   readonly voterCount: number;
   /** By option. */
   readonly voteCounts: readonly number[];
@@ -24,7 +26,7 @@ export interface Tally {
  * most polls are small, the planner may look for the viewer among all the votes of a poll.
  */
 export const tallySql = (post: string, viewer: string): string => `(
-  select json_build_object('ended', polls.ended is not null,
+  select json_build_object('ended', polls.ended is not null, 'closedAt', closed_at,
     'voterCount', voter_count, 'voteCounts', array[${optionColumns.join(', ')}],
     'hasEarlierVotes', (
       select coalesce((select place from ${live}.votes where post_id = polls.post_id order by place limit 1) < reworded.place, false)

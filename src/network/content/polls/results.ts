@@ -18,7 +18,7 @@ export interface PollResults {
 
 export function toPollResults(
   { options, endsAt, multiple, changeable, hidesTotals, imported }: Poll,
-  { ended, voterCount, voteCounts, own, hasEarlierVotes }: Tally,
+  { ended, closedAt, voterCount, voteCounts, own, hasEarlierVotes }: Tally,
 ): PollResults {
   return {
     options: options.map((text, index) => ({
@@ -27,7 +27,7 @@ export function toPollResults(
     })),
     multiple: multiple ?? false,
     changeable: changeable ?? false,
-    endsAt,
+    endsAt: closedAt ?? endsAt,
     endless: endsAt === endlessPollTime,
     ended,
     voterCount: voterCount + (imported?.voters ?? 0),

@@ -4,6 +4,7 @@ import { viewerOf, type CommandResult } from '../../../gateway/context.ts';
 import type { MaybePromise } from '../../../platform/maybe-promise.ts';
 import type { Context } from '../../model/context.ts';
 import { findPost } from '../../model/lookups.ts';
+import type { Poll } from '../../model/values/poll.ts';
 import type { PostId } from '../../model/values/post-id.ts';
 import { waitForAtLeast, waitForLogTail } from '../../model/read-your-writes.ts';
 import { fail, toResult } from '../../model/result.ts';
@@ -30,7 +31,7 @@ export async function voteInPoll(context: Context, input: VoteInput, remote?: Pi
   const refusal = await checkReaction(context, post, 'id');
   if (refusal) return refusal;
   const choices = parseChoices(input.choices, post.poll);
-  const isLate = context.services.clock.now() >= post.poll.endsAt;
+  const isLate = context.services.clock.now() >= post.poll.endsAt || (await loadTally(context, post.id))?.ended === true;
   const vote = { type: 'Vote', postId: post.id, choices, isLate, ...remote } as const;
   const isChangeable = post.poll.changeable && !remote;
   const outcome = await (isChangeable ? sendChangeableVote : sendCommand)(context, vote, input.commandId);
@@ -54,6 +55,23 @@ async function sendChangeableVote(context: Context, vote: Vote, commandId: VoteI
   if (outcome.accepted || outcome.rejection !== 'already-voted') return outcome;
   await waitForLogTail(services);
   return send();
+}
+
+/** Ends one of the viewer's polls now. It succeeds if the poll has already ended. */
+export async function closePoll(context: Context, input: PostActionInput): Promise<PostResult> {
+  const viewer = viewerOf(context);
+  const post = await findPost(input.id, context);
+  if (!post?.poll) return fail(post ? 'no-poll' : 'post-not-found', 'id');
+  if (post.author.id !== viewer) return fail('cannot-close-others', 'id');
+  // An expired poll may still be waiting for its job, and keeps its end time.
+  const now = Math.round(context.services.clock.now());
+  const command = { type: 'EndPoll', postId: post.id, ...(now < post.poll.endsAt && { closedAt: now }) } as const;
+  return toResult(await sendCommand(context, command, input.commandId), 'id', { postId: post.id });
+}
+
+/** The post's poll with the time at which it really ends. */
+export async function withEarlyEnd(context: Context, id: PostId, poll: Poll): Promise<Poll> {
+  return { ...poll, endsAt: (await loadTally(context, id))?.closedAt ?? poll.endsAt };
 }
 
 /** Records one choice of a remote user. Their other choices may be arriving at the same time. */

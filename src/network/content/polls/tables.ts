@@ -16,6 +16,8 @@ const polls = readModelTable({
     ends_at: 'bigint not null',
     // The log position of the event that ended the poll.
     ended: 'bigint',
+    // When the author closed it early. Closing is no edit, so the post's row keeps the original end time.
+    closed_at: 'bigint',
   },
   key: ['post_id'],
   indexes: { polls_by_end: '(ends_at) where ended is null' },
@@ -26,13 +28,14 @@ const polls = readModelTable({
       author_id: user,
       ends_at: endsAt,
       ended: endsAt <= time ? place : null,
+      closed_at: null,
     })),
-    PollOpened: ({ postId, endsAt }, { user }) => ({ post_id: postId, author_id: user, ends_at: endsAt, ended: null }),
+    PollOpened: ({ postId, endsAt }, { user }) => ({ post_id: postId, author_id: user, ends_at: endsAt, ended: null, closed_at: null }),
   },
   changedBy: {
     PollOpened: ({ postId }) => ({ post_id: postId, ended: null }),
     PollRemoved: ({ postId }, { place }) => ({ post_id: postId, ended: place }),
-    PollEnded: ({ postId }, { place }) => ({ post_id: postId, ended: place }),
+    PollEnded: ({ postId, closedAt = null }, { place }) => ({ post_id: postId, ended: place, closed_at: closedAt }),
     PostEdited: ({ postId, details }) => (details?.poll ? { post_id: postId, ends_at: details.poll.endsAt } : []),
   },
   removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },

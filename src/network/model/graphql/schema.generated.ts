@@ -226,6 +226,11 @@ export interface ChannelInput {
   readonly commandId?: string | null;
 }
 
+export interface ClosePollInput {
+  readonly id: string;
+  readonly commandId?: string | null;
+}
+
 export interface ConversationInput {
   readonly id: string;
   readonly upTo?: string | null;
@@ -1803,6 +1808,7 @@ export interface ObjectTypes {
     readonly changePassword: Source<'SessionPayload'>;
     readonly changePrivacy: Source<'ChangePrivacyPayload'>;
     readonly clearAccountListImport: Source<'AccountListImportPayload'>;
+    readonly closePoll: Source<'PostPayload'>;
     readonly confirmEmail: Source<'MailPayload'>;
     readonly createChannel: Source<'ChannelPayload'>;
     readonly createChannelLink: Source<'ChannelLinkPayload'>;
@@ -2973,6 +2979,9 @@ export interface FieldArguments {
   };
   'Mutation.changePrivacy': {
     readonly input: ChangePrivacyInput;
+  };
+  'Mutation.closePoll': {
+    readonly input: ClosePollInput;
   };
   'Mutation.confirmEmail': {
     readonly input: AccountLinkInput;

@@ -5,6 +5,7 @@ import { saveReportedTotals, withReportedTotals } from '../../../../src/network/
 import type { PostId } from '../../../../src/network/model/values/post-id.ts';
 import type { AccountKey } from '../../../../src/platform/handle.ts';
 import { quietOperation } from '../../../support/moderated-site.ts';
+import { requestAsApp } from '../../../support/oauth-app.ts';
 import { signUp, type UserClient } from '../../../support/user-client.ts';
 import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
 
@@ -121,8 +122,57 @@ test('a remote poll shows a vote that has moved to a later option, but not a rep
     [1, 0],
   ])
     await saveReportedTotals(database, id, { votes, voters: votes[0]! + votes[1]! }, 1, false);
-  const tally = { ended: false, voterCount: 0, voteCounts: [], own: null, hasEarlierVotes: null };
+  const tally = { ended: false, closedAt: null, voterCount: 0, voteCounts: [], own: null, hasEarlierVotes: null };
   expect(await withReportedTotals(database, id, tally)).toMatchObject({ voterCount: 2, voteCounts: [1, 1] });
+});
+
+test('closing a poll moves its end time, shows the totals and notifies the voters once, but is no edit', async () => {
+  const id = await createPoll({ changeable: true, hidesTotals: true });
+  await vote(ann, id, [1]);
+  const states = bob.listen<{ post: { poll: { ended: boolean } } }[]>(`postStates(ids: ["${id}"]) { post { poll { ended } } }`);
+  const isSeenAsEnded = () => states.entries.flat().at(-1)?.post.poll.ended;
+  await expect.poll(isSeenAsEnded).toBe(false);
+  const close = async () =>
+    (await author.ask(`mutation { closePoll(input: { id: "${id}" }) { post { editedAt poll { ended endsAt options { voteCount } } } } }`))
+      .closePoll.post;
+  const before = Date.now();
+  const closed = await close();
+  expect(closed).toMatchObject({ editedAt: null, poll: { ended: true, options: [{ voteCount: 0 }, { voteCount: 1 }, { voteCount: 0 }] } });
+  expect(Date.parse(closed.poll.endsAt)).toSatisfy((time: number) => time >= before - 1 && time <= Date.now() + 1);
+  expect(await close()).toEqual(closed);
+  await expect.poll(isSeenAsEnded).toBe(true);
+  await states.stop();
+
+  const { log } = system.node;
+  const tail = await log.tail();
+  const late = [await vote(ann, id, [0]), await vote(bob, id, [0]), await author.act('editPost', `id: "${id}" poll: { seconds: 600 }`)];
+  expect([late, await log.tail()]).toEqual([['poll-ended', 'poll-ended', 'poll-ended'], tail]);
+  expect([await notifiedKinds(ann, id), await notifiedKinds(bob, id)]).toEqual([['POLL'], []]);
+});
+
+test('a Mastodon app can change a vote, and edit the text of a closed poll although it repeats a duration', async () => {
+  const id = await createPoll();
+  const number = (await author.ask(`{ post(id: "${id}") { url } }`)).post.url.split('/').at(-1);
+  const asApp = async ({ token }: UserClient, line: string, body: object) => (await requestAsApp(system.urls[0], line, token, body)).body;
+  await vote(ann, id, [0]);
+  expect(await asApp(ann, `POST /api/v1/polls/${number}/votes`, { choices: [2] })).toMatchObject({ own_votes: [2], votes_count: 1 });
+  await author.act('closePoll', `id: "${id}"`);
+  const edit = { status: 'Which one?', poll: { options: ['a', 'b', 'c'], expires_in: 300 } };
+  expect(await asApp(author, `PUT /api/v1/statuses/${number}`, edit)).toMatchObject({
+    content: '<p>Which one?</p>',
+    poll: { expired: true },
+  });
+});
+
+test('only its author can close a poll', async () => {
+  const [id, plain] = [await createPoll(), (await author.post('No poll')).id];
+  const close = (user: UserClient, post: string) => user.act('closePoll', `id: "${post}"`);
+  expect([await close(ann, id), await close(author, plain), await close(author, 'nothing')]).toEqual([
+    'cannot-close-others',
+    'no-poll',
+    'post-not-found',
+  ]);
+  expect(await readPoll(ann, id, 'ended')).toEqual({ ended: false });
 });
 
 test('a replay of all of this builds the same tables', async () => {

@@ -33,6 +33,10 @@ describe('EndPoll', () => {
   const ended: UserEvent = { type: 'PollEnded', postId: post1 };
 
   test('ends an open poll', () => given(annRegistered, opened).when(end).isAcceptedWith(ended));
+  test('records when the author closed it', () =>
+    given(annRegistered, opened)
+      .when({ ...end, closedAt: 500 })
+      .isAcceptedWith({ ...ended, closedAt: 500 }));
   test('ignores a poll that has ended', () => given(annRegistered, opened, ended).when(end).isAcceptedWithNothingToRecord());
   test('ignores a deleted poll', () =>
     given(annRegistered, opened, { type: 'PostDeleted', postId: post1 }).when(end).isAcceptedWithNothingToRecord());

@@ -11,7 +11,8 @@ let history: Awaited<ReturnType<typeof writeHistory>>;
 
 async function writeHistory() {
   const [ada, ben, cyd, dan, eve] = [await join('ada'), await join('ben'), await join('cyd'), await join('dan'), await join('eve')];
-  const [regretted, typo, spam] = [await ada.post('Regretted'), await ada.post('Call 555 0100'), await dan.post('Spam')];
+  const poll = { options: ['yes', 'no'], seconds: 3_600 };
+  const [regretted, typo, spam] = [await ada.post('Regretted'), await ada.post('Call 555 0100', { poll }), await dan.post('Spam')];
   await cyd.post('By cyd');
   const sent = await ada.ask('mutation { sendMessage(input: { to: ["ben"], text: "Secret" }) { message { id } } }');
   expect(await ben.act('like', `id: "${typo.id}"`)).toBe('ok');
@@ -21,6 +22,7 @@ async function writeHistory() {
   const results = [
     await ada.act('deletePost', `id: "${regretted.id}"`),
     await ada.act('editPost', `id: "${typo.id}" text: "Call me"`),
+    await ada.act('closePoll', `id: "${typo.id}"`),
     await ada.act('deleteMessage', `id: "${sent.sendMessage.message.id}"`),
     await ada.act('updateProfile', `name: "Anonymous" avatar: "${(await ada.upload('avatar')).id}"`),
     await ben.act('unlike', `id: "${typo.id}"`),
@@ -55,13 +57,13 @@ async function recover(...options: string[]) {
 test('a recovery loses later additions, but revives nothing that was taken back', async () => {
   const { ada, dan, eve, typo } = history;
   const { as, output, texts, logIn, personOf } = await recover();
-  expect(output).toContain('  @ada: 1 post deletion; 1 post edit; 1 message deletion; 1 profile change\n');
+  expect(output).toContain('  @ada: 1 post deletion; 1 post edit; 1 closed poll; 1 message deletion; 1 profile change\n');
   expect(output).toContain('  by:@mod, by:@mod2  to undo');
   expect(output).not.toMatch(/lacks the files/);
 
   expect(texts).toEqual(['Call me']);
-  const found = await as(ada).ask(`{ viewer { name } post(id: "${typo.id}") { likeCount } user(handle: "cyd") { name } }`);
-  expect(found).toEqual({ viewer: { name: 'Anonymous' }, post: { likeCount: 0 }, user: null });
+  const found = await as(ada).ask(`{ viewer { name } post(id: "${typo.id}") { likeCount poll { ended } } user(handle: "cyd") { name } }`);
+  expect(found).toEqual({ viewer: { name: 'Anonymous' }, post: { likeCount: 0, poll: { ended: true } }, user: null });
   expect(JSON.stringify(await as(ada).ask('{ conversations { edges { node { lastMessage { text } } } } }'))).not.toContain('Secret');
   const logins = [await logIn('ben', password), await logIn('ben', newPassword), await logIn('cyd', password)];
   expect(logins).toEqual(['wrong-credentials', undefined, 'wrong-credentials']);

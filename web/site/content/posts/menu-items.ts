@@ -46,10 +46,12 @@ export function postMenuItems(post: Post): readonly MenuItem[] {
     const isOn = isPinned(post);
     const edit: MenuItem = { icon: 'feather', text: t('common.edit'), run: () => openPostDialog('edit', post.id) };
     const removePreview: MenuItem = { icon: 'close', text: t('linkPreviews.remove'), run: () => openPostDialog('removePreview', post.id) };
+    const closePoll: MenuItem = { icon: 'poll', text: t('polls.close'), run: () => openPostDialog('closePoll', post.id) };
     const pin: MenuItem = { icon: 'pin', text: isOn ? t('posts.unpin') : t('posts.pin'), run: () => void setPinned(post.id, !isOn) };
     return [
       link,
       ...(mustJoin(post) ? [] : [edit]),
+      ...(post.poll && !post.poll.ended ? [closePoll] : []),
       ...(post.linkPreview ? [removePreview] : []),
       ...quoteItems(post),
       ...(post.channel ? managerItems(post) : [pin]),

@@ -5,7 +5,16 @@ export interface PostDialogProps {
   readonly onClose: () => void;
 }
 
-type PostDialogName = 'edit' | 'versions' | 'delete' | 'revoke' | 'quotes' | 'quotePolicy' | 'removeFromChannel' | 'removePreview';
+type PostDialogName =
+  | 'edit'
+  | 'versions'
+  | 'delete'
+  | 'revoke'
+  | 'quotes'
+  | 'quotePolicy'
+  | 'removeFromChannel'
+  | 'removePreview'
+  | 'closePoll';
 
 export const activePostDialog = signal<{ readonly name: PostDialogName; readonly id: string } | null>(null);
 

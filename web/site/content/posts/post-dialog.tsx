@@ -9,6 +9,7 @@ const dialogs = {
   quotePolicy: lazy(async () => (await import('../quotes/policy.tsx')).QuotePolicyDialog, { hideSpinner: true }),
   quotes: lazy(async () => (await import('../quotes/quotes.tsx')).QuotesDialog, { hideSpinner: true }),
   removePreview: lazy(async () => (await import('../link-previews/remove.tsx')).RemovePreviewDialog, { hideSpinner: true }),
+  closePoll: lazy(async () => (await import('../polls/close-dialog.tsx')).ClosePollDialog, { hideSpinner: true }),
   removeFromChannel: lazy(async () => (await import('../channels/post-actions.tsx')).RemovePostDialog, { hideSpinner: true }),
 };
 

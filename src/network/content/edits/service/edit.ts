@@ -14,6 +14,7 @@ import { findPreviewLink } from '../../link-previews/link.ts';
 import type { PostRow } from '../../../model/rows/post-row.ts';
 import { checkStorable } from '../../../model/values/storable.ts';
 import { editPoll, type PollEditInput } from '../../polls/edit.ts';
+import { withEarlyEnd } from '../../polls/service.ts';
 import { normalizeText, parsePostOptions, type PostActionInput, type PostOptions } from '../../posts/input.ts';
 import type { PostResult } from '../../posts/result.ts';
 import { draftOfEdit, sendPostCommand } from '../../posts/rule.ts';
@@ -120,7 +121,7 @@ async function mergeContent(context: Context, post: PostRow, input: ParsedInput)
   if (attached && !attached.ok) return attached;
   const { media = [] } = attached ?? post;
   if (input.poll && !post.poll) return fail('no-poll', 'poll');
-  const poll = input.poll && post.poll && editPoll(post.poll, input.poll, context.services);
+  const poll = input.poll && post.poll && editPoll(await withEarlyEnd(context, post.id, post.poll), input.poll, context.services);
   const shown = input.hasCurrentHandles && input.text != null ? await asShown(context, post) : post;
   // An unchanged text stays as it is stored, because longer handles could make it too long.
   const [previous, newText] = text === shown.text ? [post, post.text] : [shown, normalizeText(text ?? '', context)];
