@@ -58,6 +58,8 @@ export const discoveryLimits = {
   rankedRepliersMax: 500,
   /** Replies that the order `BEST` ranks. All others follow, oldest first. */
   bestRepliesMax: 200,
+  /** Replies by a post's author, and again by the viewer, that the order `BEST` puts first. Their others are ranked like anyone's. */
+  leadingRepliesMax: 5,
   /** How long the cursors of a feed, or of the order `BEST`, stay valid after the first page. */
   rankingLifetimeMs: 2 * 3_600_000,
   /** Stored rankings per user, for feeds and again for replies. The oldest then expire early. */

@@ -66,6 +66,22 @@ export function replyOrder(stage: () => Stage): void {
     expect(page.complaints).toEqual([]);
   });
 
+  test("shows the viewer's new reply above the best ones, at once and after a reload", async () => {
+    const root = await guest.post('Which boat?');
+    const [rival] = await signUp(stage().system.urls[0], 'rosa_o');
+    await rival.post('The ferry', { inReplyTo: root.id });
+    await like(await rival.post('The canoe', { inReplyTo: root.id }));
+    await reply('It must seat four', root);
+    await open({ ...root, url: `${root.url}?replies=best` });
+    await shows('It must seat four', 'The canoe', 'The ferry');
+    await page.locator('main textarea').fill('The raft');
+    await page.keyboard.press('Control+Enter');
+    await shows('The raft', 'It must seat four', 'The canoe', 'The ferry');
+    await stage().system.caughtUp();
+    await page.reload();
+    await shows('It must seat four', 'The raft', 'The canoe', 'The ferry');
+  });
+
   test('continues after an expired ranking without moving or repeating a reply', async () => {
     const root = await author.post('Name a bird');
     const names = Array.from({ length: 17 }, (_, number) => `Bird ${number}`);

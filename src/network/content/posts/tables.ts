@@ -110,6 +110,8 @@ export const posts = readModelTable({
     history_by_author: `(author_id, created_at, place) where ${isAuthorsHistory}`,
     // Lists a profile without skipping over its replies to other users.
     profile_posts_by_author: `(author_id, place) where ${isOnAuthorsTimeline} and (in_reply_to is null or parent_author_id = author_id)`,
+    // Finds one user's replies to a post without reading the other replies.
+    replies_by_parent_and_author: '(in_reply_to, author_id, place) where in_reply_to is not null',
     posts_by_channel: `(channel_id, place) where ${isOnChannelsTimeline}`,
     threads_by_channel: `(channel_id, place) where ${isOnChannelsTimeline} and in_reply_to is null`,
     channel_posts_by_place: `(place) where ${isOnChannelsTimeline}`,

@@ -16,18 +16,27 @@ import { openRanking, takeShown, type OpenRanking } from './rankings/open.ts';
 
 type Edge = Connection<PostRow>['edges'][number];
 
-const rankReplies = sharedStatement<{ id: PostId }, 'post'>(
+const selectRepliesBy = (user: string, direction: 'asc' | 'desc'): string => `select id from ${live}.posts
+  where in_reply_to = asked.post::uuid and author_id = ${user} order by place ${direction} limit ${limits.leadingRepliesMax}`;
+
+/** The parts of the ranking are the author's first replies (1), the viewer's latest replies (2), and the replies with points (3). */
+const rankReplies = sharedStatement<{ id: PostId }, 'post' | 'author'>(
   'best-replies',
-  ['post'],
-  `select id from (${selectPopular('select asked.post', '0', `${limits.bestRepliesMax}`)}) popular, lateral (
+  ['post', 'author'],
+  `select id from (
+    select post_id, min(part) as part from (
+      select id, 1 from (${selectRepliesBy('asked.author::uuid', 'asc')}) continuation
+      union all select id, 2 from (${selectRepliesBy('asked.viewer', 'desc')}) own
+      union all select post_id, 3 from (${selectPopular('select asked.post', '0', `${limits.bestRepliesMax}`)}) popular
+    ) found (post_id, part) group by post_id) candidate, lateral (
     select id, place, ${tallyColumns} from ${live}.posts
-    where posts.id = popular.post_id and ${canViewPost('asked.viewer')} and not ${isHiddenReply('posts')} offset 0) reply
-  where likes + reposts + replies > 0 order by likes + reposts + replies desc, place`,
+    where posts.id = candidate.post_id and ${canViewPost('asked.viewer')} and not ${isHiddenReply('posts')} offset 0) reply
+  where part < 3 or likes + reposts + replies > 0 order by part, case when part = 3 then likes + reposts + replies end desc, place`,
 );
 
 /**
- * The direct replies to a post: first those with the most likes, reposts and replies, and then all others, oldest first. Replies that
- * arrive while someone reads therefore follow at the end.
+ * The direct replies to a post: first its author's and the viewer's, then those with the most likes, reposts and replies, and then all
+ * others, oldest first. Replies that arrive while someone reads therefore follow at the end.
  * @throws BAD_USER_INPUT, CURSOR_INVALID, CURSOR_TOO_OLD
  */
 export async function listBestReplies(
@@ -39,7 +48,7 @@ export async function listBestReplies(
   const { services, loaders, viewerId } = context;
   const { count } = pageRange({ first: first ?? null }, 'replies', services.logId);
   const rank = async () =>
-    (await rankReplies(services.database, { viewer: viewerId, post: post.id })).map(
+    (await rankReplies(services.database, { viewer: viewerId, post: post.id, author: post.author.id })).map(
       ({ id }) => ({ id, reason: 'POPULAR', reasonUserId: null, isRecommended: false }) as const,
     );
   const open = await openRanking(context, { kind: 'replies', identity: [services.logId, post.id], rank }, after);

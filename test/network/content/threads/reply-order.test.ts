@@ -1,4 +1,5 @@
 import { describe, expect, test, vi } from 'vitest';
+import { limits } from '../../../../src/config/limits.ts';
 import { gqlResponse } from '../../../support/graphql-client.ts';
 import { useModeratedSite, type Member } from '../../../support/moderated-site.ts';
 
@@ -124,6 +125,38 @@ describe('BEST', () => {
     expect(await readAll(null, 'BEST')).toBe('e d b f a c');
   });
 
+  test("starts with the author's continuation and the viewer's own replies, and lists each once", async () => {
+    const { author, reply, react, readAll } = await startThread('a liked');
+    const [reader, fan] = await Promise.all([join(), join()]);
+    await reply(reader, 'mine', { visibility: 'FOLLOWERS' });
+    for (const text of ['part2', 'part3']) await reply(author, text);
+    await reply(reader, 'again');
+    for (const text of ['liked', 'part3', 'again']) await react('like', text, fan);
+    expect(await readAll(reader, 'BEST')).toBe('part2 part3 mine again liked a');
+    expect(await readAll(author, 'BEST')).toBe('part2 part3 liked again a mine');
+    expect(await readAll(null, 'BEST')).toBe('part2 part3 liked again a');
+  });
+
+  test("lifts only the author's first replies and the viewer's latest", async () => {
+    const { author, reply, react, readAll } = await startThread('liked');
+    const reader = await join();
+    const numbered = (name: string) => Array.from({ length: limits.leadingRepliesMax + 1 }, (_, number) => name + number);
+    const [parts, own] = [numbered('part'), numbered('own')];
+    for (const text of parts) await reply(author, text);
+    for (const text of own) await reply(reader, text);
+    await react('like', 'liked', reader);
+    expect((await readAll(reader, 'BEST')).split(' ')).toEqual([...parts.slice(0, -1), ...own.slice(1), 'liked', parts.at(-1), own[0]]);
+  });
+
+  test('moves nothing if the viewer or the author replies between two pages', async () => {
+    const { author, reply, readAll } = await startThread('a b c');
+    const reader = await join();
+    await reply(reader, 'mine');
+    const changes = [() => reply(reader, 'again'), () => reply(author, 'part2')];
+    expect(await readAll(reader, 'BEST', async (number) => changes[number - 1]?.())).toBe('mine a b c again part2');
+    expect(await readAll(reader, 'BEST')).toBe('part2 mine again a b c');
+  });
+
   test('repeats and skips nothing while likes and replies arrive, on two gateways', async () => {
     const { ids, replier, reply, react, readAll } = await startThread('a b c d e f g');
     const [reader, one, two, three] = await Promise.all([join(), join(), join(), join()]);
@@ -174,11 +207,12 @@ describe('BEST', () => {
   });
 
   test('does not lift a hidden reply', async () => {
-    const { ids, author, react, readAll } = await startThread('a hidden c');
+    const { ids, author, replier, react, readAll } = await startThread('a hidden c');
     await react('like', 'hidden', await join());
     expect(await readAll(null, 'BEST')).toBe('hidden a c');
     await author.act('hideAnswer', `id: "${ids['hidden']}"`);
     expect(await readAll(null, 'BEST')).toBe('a hidden c');
+    expect(await readAll(replier, 'BEST')).toBe('a c hidden');
   });
 
   test('says that a cursor has expired', async () => {

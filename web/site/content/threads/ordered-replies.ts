@@ -26,7 +26,7 @@ export interface OrderedReplies {
   readAgain(): Promise<ThreadLine[]>;
   /** Returns the lines of an unfinished branch that follow `after`. */
   readBranch(start: TreeNode, after: string): Promise<ThreadLine[]>;
-  /** Sorts the branches of the post's descendants. One that no query has returned counts as the newest. */
+  /** Sorts the branches of the post's descendants. One that no query has returned counts as the newest, and the viewer's own comes first. */
   arrange<Line extends TreeNode>(below: readonly Line[]): Line[];
 }
 
@@ -34,6 +34,7 @@ interface Options {
   readonly url: string;
   readonly order: 'NEWEST' | 'BEST';
   readonly isKnown: (id: string) => boolean;
+  readonly isByViewer: (id: string) => boolean;
   /** Throws if the post is gone. */
   readonly requirePost: <Found>(result: { readonly postByUrl: Found | null }) => Found;
 }
@@ -41,7 +42,7 @@ interface Options {
 /** The first line of a branch and its first descendants, with one more of them than is shown, if there is one. */
 type Branch = readonly [ThreadLine, ...ThreadLine[]];
 
-export function createOrderedReplies({ url, order, isKnown, requirePost }: Options): OrderedReplies {
+export function createOrderedReplies({ url, order, isKnown, isByViewer, requirePost }: Options): OrderedReplies {
   const unfinished = signal<ReadonlyMap<string, string>>(new Map());
   /** The ids of the branches, in the order in which they are shown. */
   let shown: readonly string[] = [];
@@ -141,7 +142,7 @@ export function createOrderedReplies({ url, order, isKnown, requirePost }: Optio
       const branches = new Map(branchesOf(below).map((branch) => [branch[0].id, branch]));
       const known = new Set(shown);
       const arrived = [...branches.keys()].filter((id) => !known.has(id));
-      if (order === 'NEWEST') shown = [...arrived.toReversed(), ...shown];
+      shown = [...arrived.filter((id) => order === 'NEWEST' || isByViewer(id)).toReversed(), ...shown];
       return [...new Set([...shown, ...arrived])].flatMap((id) => branches.get(id) ?? []);
     },
   };

@@ -86,7 +86,8 @@ export function createThread(path: string, initialOrder: ReplyOrder, topReplyId:
   }
 
   function orderedBy(next: ReplyOrder): OrderedReplies | undefined {
-    return next === 'OLDEST' ? undefined : createOrderedReplies({ url: path, order: next, isKnown: (id) => indexOf(id) >= 0, requirePost });
+    if (next === 'OLDEST') return undefined;
+    return createOrderedReplies({ url: path, order: next, isKnown: (id) => indexOf(id) >= 0, isByViewer, requirePost });
   }
 
   function setTree(next: readonly Line[]): void {
@@ -217,6 +218,11 @@ export function createThread(path: string, initialOrder: ReplyOrder, topReplyId:
 }
 
 const isOwn = ({ author }: Post) => author.handle === viewer.peek()?.handle;
+
+function isByViewer(id: string): boolean {
+  const post = cachedPost(id).peek();
+  return post !== null && isOwn(post);
+}
 
 function storeLine({ post, ...line }: ThreadLine): Line {
   if (post) storePost(post);
