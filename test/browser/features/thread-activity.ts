@@ -87,7 +87,7 @@ export function threadActivity(stage: () => Stage): void {
     await expect.poll(unreadIds, pollOptions).toEqual([]);
     await link(desktop, 'Channels').waitFor();
     expect(await marked(phone)).toEqual(['We vote tonight', 'Yes']);
-    expect(await phone.locator('.thread-size').textContent()).toBe('57 replies 2 new replies');
+    expect(await phone.locator('.thread-size').textContent()).toBe('57 replies in this thread 2 new replies');
     expect(await axeViolations(phone, '[data-line]:has(.new-mark)')).toEqual([]);
     await phone.goBack();
     await post(phone, 'Notice 21').waitFor();
@@ -103,6 +103,27 @@ export function threadActivity(stage: () => Stage): void {
     for (const window of windows) await post(window, 'The trip').getByRole('button', { name: 'Reply, 2' }).waitFor();
     await jonas.post('The early one', { inReplyTo: third.id });
     for (const window of windows) await post(window, 'The trip').getByRole('button', { name: 'Reply, 3' }).waitFor();
+  });
+
+  test('a post has the same reply count in lists and on the pages of its thread, which also name the size of the thread', async () => {
+    const { nina, channel } = await createCommittee();
+    for (const [text, audience, count] of [
+      ['The regatta', {}, 1],
+      ['The budget', { channel }, 2],
+    ] as const) {
+      const first = await marta.post(text, audience);
+      const second = await jonas.post('When?', { inReplyTo: first.id });
+      await marta.post('In May', { inReplyTo: second.id });
+      const window = await open(nina, `/@${marta.handle}`);
+      const counted = window.locator(`[data-post="${first.id}"]`).getByRole('button', { name: `Reply, ${count}`, exact: true });
+      await counted.waitFor();
+      for (const { id, url } of [first, second]) {
+        await window.follow(url);
+        await window.locator(`.focal[data-post="${id}"]`).waitFor();
+        await window.getByText('2 replies in this thread').waitFor();
+        await counted.waitFor();
+      }
+    }
   });
 
   test('a thread opens at its first new reply, although the server does not know yet that its first post was read', async () => {
@@ -152,7 +173,7 @@ export function threadActivity(stage: () => Stage): void {
     const dishes = await postMany(12, 'Dish', first.id);
     const window = await open(nina, pathOf(dishes[11]!));
     await expect.poll(unreadIds, pollOptions).not.toContain(dishes[11]!.id);
-    await window.getByText('12 replies 11 new replies').waitFor();
+    await window.getByText('12 replies in this thread 11 new replies').waitFor();
     await link(window, 'Show the whole thread').click();
     await expect.poll(unreadIds, pollOptions).not.toContain(dishes[0]!.id);
     expect(await unreadIds()).toContain(dishes[10]!.id);
@@ -259,7 +280,7 @@ export function threadActivity(stage: () => Stage): void {
     await button(window, 'Unfollow thread').waitFor();
     expect(await window.locator('.thread-bar button').allInnerTexts()).toEqual(['Unfollow thread']);
     await jonas.post('I have one', { inReplyTo: first.id });
-    await window.getByText('2 replies 1 new reply').waitFor();
+    await window.getByText('2 replies in this thread 1 new reply').waitFor();
     expect(await marked(window)).toEqual(['I have one']);
     await button(window, 'Unfollow thread').click();
     await button(window, 'Mute thread').waitFor();

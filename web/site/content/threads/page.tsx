@@ -98,7 +98,8 @@ export function Thread({ path }: { readonly path: string }) {
         {post && lines?.focal.hidden && <Placeholder line={lines.focal} />}
         {post && (
           <FocalPost
-            post={{ ...post, ...(threadActivity && { threadActivity }) }}
+            // Lists count a whole thread only in channels, and a post has the same count everywhere.
+            post={{ ...post, ...(post.channel && threadActivity && { threadActivity }) }}
             joins={above.length > 0}
             more={() => (lines ? lineMenuItems(lines.focal) : [])}
           />
