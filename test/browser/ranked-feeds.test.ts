@@ -62,6 +62,39 @@ describe.skipIf((await findBrowser()) === undefined)('ranked feeds on the websit
       await window.waitForURL('**/join');
     });
 
+    test('has Follow buttons for a finger, and the New post button covers none here, in Members or on an empty Home', async () => {
+      const window = await open(await join(), '/explore');
+      const follow = post(window, 'A kingfisher').locator('.follow');
+      const { x, y, width, height } = (await follow.boundingBox())!;
+      for (const offset of [-21, 21])
+        expect(await window.evaluate(`document.elementFromPoint(${x + width / 2}, ${y + height / 2 + offset}).innerText`)).toBe('Follow');
+      for (const [path, content] of Object.entries({ explore: '.post', members: '.user-row', '': '.empty' })) {
+        await window.follow(`${site.system.urls[0]}/${path}`);
+        await window.locator(`main ${content} .follow`).first().waitFor();
+        expect(await button(window, 'New post').isVisible(), path).toBe(false);
+      }
+      await window.follow(`${site.system.urls[0]}/everyone`);
+      await button(window, 'New post').waitFor();
+    });
+
+    test('Community reopens on the tab that the reader left', async () => {
+      const window = await open(await join(), '/everyone');
+      const chosen = () => window.locator('main :is(.tabs, .feed-bar) [aria-pressed=true]').allInnerTexts();
+      for (const [name, tabs] of Object.entries({
+        Explore: ['Explore', 'For you'],
+        Trending: ['Explore', 'Trending'],
+        Members: ['Members'],
+      })) {
+        await button(window, name).click();
+        await window.getByRole('link', { name: 'Messages' }).click();
+        await window.locator('.inbox-tabs').waitFor();
+        await window.getByRole('link', { name: 'Community' }).click();
+        await expect.poll(chosen).toEqual(tabs);
+      }
+      await button(window, 'Explore').click();
+      await expect.poll(chosen).toEqual(['Explore', 'Trending']);
+    });
+
     test('names who liked or reposted a post, and applies mutes, blocks, likes and deletions at once', async () => {
       const reader = await join();
       await reader.act('follow', 'handle: "ada"');

@@ -14,7 +14,7 @@ import { openComposer } from '../content/posts/composer/open.ts';
 import { role } from '../identity/roles/role.ts';
 import { offersChannels, pendingChannels, unread, unreadChannels, unreadMessages, unreadNotices } from '../model/unread.ts';
 import { queueLength } from '../moderation/account-status/live.ts';
-import { route } from '../navigation/router.ts';
+import { lastVisitedOf, route } from '../navigation/router.ts';
 
 // The navigation works without it, so a failure to load it shows no error.
 const ChannelLinks = lazy(
@@ -34,7 +34,8 @@ interface Destination {
 /** Each destination is either shown or listed under More, never both. */
 function destinationsOf(handle: string): { readonly shown: Destination[]; readonly more: Destination[] } {
   const home: Destination = { path: '/', text: t('nav.home'), icon: 'home' };
-  const community: Destination = { path: '/everyone', text: t('nav.community'), icon: 'people', tabs: communityPages() };
+  const tabs = communityPages();
+  const community: Destination = { path: lastVisitedOf(tabs), text: t('nav.community'), icon: 'people', tabs };
   const inboxes: Destination[] = [
     { path: '/notifications', text: t('notifications.title'), icon: 'bell', count: unread.value + unreadNotices.value },
     { path: '/messages', text: t('messages.title'), icon: 'letter', count: unreadMessages() },
@@ -76,7 +77,7 @@ export function Rail({ handle }: { readonly handle: string }) {
     <nav class="rail" aria-label={t('nav.main')}>
       {!isPhone.value && <Brand />}
       {shown.map((each) => (
-        <Link key={each.path} class="rail-link" to={each} />
+        <Link key={each.text} class="rail-link" to={each} />
       ))}
       <button class="rail-link" type="button" aria-haspopup="dialog" aria-current={more.some(isCurrent)} onClick={() => setOpen(true)}>
         <Icon name="menu" />
@@ -91,7 +92,7 @@ export function Rail({ handle }: { readonly handle: string }) {
       {isOpen && (
         <Dialog title={t('common.more')} onClose={() => setOpen(false)}>
           {more.map((each) => (
-            <Link key={each.path} class="more-link" to={each} onClick={() => setOpen(false)} />
+            <Link key={each.text} class="more-link" to={each} onClick={() => setOpen(false)} />
           ))}
         </Dialog>
       )}

@@ -29,7 +29,7 @@ export function registerRoutes(paths: readonly string[]): void {
   for (const path of paths) routeSegments.add(path.split('/')[1]);
 }
 
-/** The latest history entry of each path. */
+/** The latest history entry of each path, most recent last. */
 const lastVisits = new Map<string, Entry>();
 
 export const route = signal<Route>(readRoute());
@@ -95,7 +95,14 @@ export function replaceHandle(former: string, current: string): void {
 }
 
 function rememberVisit(): void {
-  lastVisits.set(`${route.peek().path}${location.search}`, history.state as Entry);
+  const path = `${route.peek().path}${location.search}`;
+  lastVisits.delete(path);
+  lastVisits.set(path, history.state as Entry);
+}
+
+/** Returns the most recently visited of the pages with its query, or else the first of them. */
+export function lastVisitedOf(pages: readonly { readonly path: string }[]): string {
+  return [...lastVisits.keys()].findLast((visited) => pages.some(({ path }) => path === visited.split('?')[0])) ?? pages[0]!.path;
 }
 
 /** Goes to `fallback` if the user arrived from another site. */
