@@ -1,18 +1,20 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { limits } from '../../src/config/limits.ts';
 import { findBrowser } from '../support/browser.ts';
 import { tokenOf } from '../support/lived-in/log-in.ts';
 import { languageGroups, password } from '../support/lived-in/people.ts';
 import { newApp } from '../support/oauth-app.ts';
 import { startPathProxy } from '../support/path-proxy.ts';
-import { userClient } from '../support/user-client.ts';
+import { signUp, userClient } from '../support/user-client.ts';
 import { upload } from '../support/images.ts';
 import { startSmtpServer, type SmtpServer } from '../support/smtp-server.ts';
 import { startWholeSystem, type WholeSystem } from '../support/whole-system.ts';
 import { axeViolations, openWindows, type Window, type Windows } from '../support/windows.ts';
 
-// Checks every page in Arabic at 390 and 1280 px, by keyboard and with axe. Set STARLING_SCREENSHOTS to a folder to save screenshots.
+// Checks every page in Arabic at 360 and 1280 px, by keyboard and with axe. German has the longest labels, so its pages must also fit
+// 360 px. Set STARLING_SCREENSHOTS to a folder to save screenshots.
 
 const web = join(import.meta.dirname, '../../web');
 const routes = readFileSync(join(web, 'site/app/routes.tsx'), 'utf8');
@@ -20,6 +22,12 @@ const [publicRoutes, loggedInRoutes] = routes
   .split('const loggedInRoutes')
   .map((table) => [...table.match(/(?<=^ +')\/[^']*(?=':)/gm)!]) as [string[], string[]];
 const separatePages = readdirSync(web).flatMap((file) => file.match(/^(?!index).*(?=\.html$)/) ?? []);
+
+const phone = 360;
+
+/** A name of wide letters, in which a line cannot break. */
+const longName = 'ص'.repeat(limits.nameGraphemesMax);
+const longHandle = (start: string) => start.padEnd(limits.handleLengthMax, 'w');
 
 const parameterizedRoutes = [
   '/@sami',
@@ -33,6 +41,9 @@ const parameterizedRoutes = [
   '/messages/with',
 ];
 const serverRendered = ['/', '/about', '/privacy', '/@sami', '/@layla/POST', '/nowhere'];
+
+/** What the content must cause on a page, so that it is checked too. */
+const banners: Record<string, readonly string[]> = { '/notifications': ['.filter-suggestion'] };
 
 /** The other axe rules do not depend on the width. */
 const layoutRules = ['target-size', 'scrollable-region-focusable', 'button-name', 'link-name'];
@@ -48,6 +59,7 @@ const allowedLatin = [
   ...['pretends to be me', 'rude', 'spam', 'Perch', 'icecubesapp', 'node'],
   ...['Starling', 'JavaScript', 'API', 'UTC', 'HTTPS', 'localhost', 'ZIP', 'Firefox', 'Linux'],
   ...['Mastodon', 'Twitter/X', 'CSV', 'IP'],
+  ...['a', 'b', 'c', 'd'].map(longHandle),
   ...['English', 'Deutsch', 'Español', 'Français'],
 ].toSorted((a, b) => b.length - a.length);
 const isEnglish = (text: string) =>
@@ -65,7 +77,7 @@ describe.skipIf((await findBrowser()) === undefined)('all pages (skipped without
   let smtp: SmtpServer;
   let proxy: Awaited<ReturnType<typeof startPathProxy>>;
   let windows: Windows;
-  let window: Window;
+  let window: Window, german: Window;
   let scene: Awaited<ReturnType<typeof createContent>>;
 
   beforeAll(async () => {
@@ -75,7 +87,13 @@ describe.skipIf((await findBrowser()) === undefined)('all pages (skipped without
     scene = await createContent(system.urls[0], smtp);
     await system.caughtUp();
     window = await windows.open({ locale: 'ar' });
-    await window.addInitScript(readFileSync(join(import.meta.dirname, 'features/inspector.js'), 'utf8'));
+    german = await windows.open({ locale: 'de', viewport: { width: phone, height: 720 } });
+    for (const each of [window, german]) await each.addInitScript(readFileSync(join(import.meta.dirname, 'features/inspector.js'), 'utf8'));
+    // The German window goes first and marks nothing as read, so that both get the banners about unread things.
+    await german.addInitScript(`{
+      const send = fetch;
+      window.fetch = (url, options) => (/"mutation[^"]*\\bmark[A-Z]/.test(options?.body) ? new Promise(() => {}) : send(url, options));
+    }`);
   });
   afterAll(async () => {
     await windows?.close();
@@ -89,9 +107,17 @@ describe.skipIf((await findBrowser()) === undefined)('all pages (skipped without
   async function checkRoute(who: string, path: string): Promise<void> {
     // The server has to know each route too.
     expect((await fetch(urlOf(path), { method: 'HEAD' })).status).toBe(path === '/nowhere' ? 404 : 200);
-    if (path === '/') await window.goto(urlOf(path));
-    else await window.evaluate(`history.pushState(null, '', ${JSON.stringify(urlOf(path))}); dispatchEvent(new Event('popstate'))`);
+    await visit(german, path);
+    expect.soft(await findOverflow(german, `de-${who}${path}`), 'in German').toEqual([]);
+    await visit(window, path);
     expect(await findProblems(window, who + path, path === '/')).toEqual([]);
+  }
+
+  async function visit(each: Window, path: string): Promise<void> {
+    if (path === '/') await each.goto(urlOf(path));
+    else await each.evaluate(`history.pushState(null, '', ${JSON.stringify(urlOf(path))}); dispatchEvent(new Event('popstate'))`);
+    await each.evaluate('inspector.settle()');
+    for (const banner of banners[path] ?? []) await each.locator(banner).waitFor();
   }
 
   test.for(serverRendered)('without scripts: %s', async (path) => {
@@ -100,16 +126,20 @@ describe.skipIf((await findBrowser()) === undefined)('all pages (skipped without
     await window.goto(urlOf(path));
     await window.evaluate(`dispatchEvent(new Event('error'))`);
     await window.unrouteAll();
+    await window.evaluate('inspector.settle()');
     expect(await findProblems(window, `plain${path}`)).toEqual([]);
   });
 
   const withSession = ['/oauth/authorize', '/standing', '/search'];
-  test.for([...publicRoutes.filter((path) => !withSession.includes(path)), '/nowhere'])('a visitor: %s', (path) =>
+  // The front page comes first, because it loads the site's scripts.
+  test.for([...new Set(['/', ...publicRoutes.filter((path) => !withSession.includes(path)), '/nowhere'])])('a visitor: %s', (path) =>
     checkRoute('visitor', path),
   );
 
   describe('an operator', () => {
-    beforeAll(() => window.logInWithToken(proxy.url, scene.token));
+    beforeAll(async () => {
+      for (const each of [window, german]) await each.logInWithToken(proxy.url, scene.token);
+    });
     test.for(['/', ...withSession, ...loggedInRoutes, ...parameterizedRoutes])('%s', (path) => checkRoute('operator', path));
 
     test('has sufficient contrast in the dark theme', async () => {
@@ -124,13 +154,13 @@ describe.skipIf((await findBrowser()) === undefined)('all pages (skipped without
       await window.goto(urlOf(`/${name}`));
       const showsActivity = () => scene.write().then(() => window.locator('.dashboard:has(.types li):has(.trace-steps)').isVisible());
       if (name === 'machine-room') await expect.poll(showsActivity, { interval: 500, timeout: 30_000 }).toBe(true);
+      await window.evaluate('inspector.settle()');
       expect(await findProblems(window, `operator/${name}`)).toEqual([]);
     });
   });
 });
 
 async function findProblems(window: Window, name: string, withFrame = false): Promise<string[]> {
-  await window.evaluate('inspector.settle()');
   const page = await window.evaluate<{ language: string; texts: string[]; forMouse: string[] }>(
     `({ language: document.documentElement.lang + ' ' + document.dir, texts: inspector.texts(), forMouse: inspector.mouseOnlyControls() })`,
   );
@@ -142,13 +172,10 @@ async function findProblems(window: Window, name: string, withFrame = false): Pr
   // Check only the first rows of a list.
   const exclude = `main article:nth-of-type(n + 4), [role=feed] > :nth-child(n + 4)${withFrame ? '' : ', .rail, .top-bar, .shell > aside'}`;
   // Start with the current width to save a layout.
-  for (const width of window.viewportSize()!.width === 390 ? [390, 1280] : [1280, 390]) {
+  for (const width of window.viewportSize()!.width === phone ? [phone, 1280] : [1280, phone]) {
     await window.setViewportSize({ width, height: 720 });
-    const overflow = await window.evaluate<number>('scrollTo(0, 0), inspector.overflow()');
-    const found = await axeViolations(window, { exclude }, width === 390 || withFrame ? undefined : layoutRules);
-    if (overflow > 0) found.push(`${overflow} px too wide`);
-    const folder = process.env['STARLING_SCREENSHOTS'];
-    if (folder) await window.screenshot({ path: join(folder, `${width}-${name.replaceAll('/', '-')}.png`) });
+    const found = await findOverflow(window, `${width}-${name}`);
+    found.push(...(await axeViolations(window, { exclude }, width === phone || withFrame ? undefined : layoutRules)));
     while (await window.evaluate('inspector.focusBeforeNext()')) {
       await window.keyboard.press('Tab');
       found.push(...(await window.evaluate<string[]>('inspector.focusProblems()')));
@@ -158,13 +185,21 @@ async function findProblems(window: Window, name: string, withFrame = false): Pr
   return [...problems, ...window.complaints];
 }
 
+async function findOverflow(window: Window, screenshotName: string): Promise<string[]> {
+  const found = await window.evaluate<string[]>('scrollTo(0, 0), inspector.overflow()');
+  const folder = process.env['STARLING_SCREENSHOTS'];
+  if (folder) await window.screenshot({ path: join(folder, `${screenshotName.replaceAll('/', '-')}.png`) });
+  return found;
+}
+
 /** Creates content for every page. `urls` holds the full URL of each route that needs parameters. */
 async function createContent(url: string, smtp: SmtpServer) {
   const logIn = async (handle: string) => userClient(url, handle, await tokenOf(url, handle));
   const [layla, sami, huda] = await Promise.all([logIn('layla'), logIn('sami'), logIn('huda')]);
   const act = async (who: typeof layla, mutation: string, input: string) => expect(await who.act(mutation, input)).toBeUndefined();
-  const site =
-    'name: "جيران الميناء" description: "أخبار الحي" rules: ["كن لطيفًا"] contact: "layla@example.org" privacy: "الخادم في المكتبة"';
+  const strangers = await signUp(url, longHandle('a'), longHandle('b'), longHandle('c'));
+  for (const user of [layla, sami, huda, ...strangers]) await act(user, 'updateProfile', `name: "${longName}" bio: "${longName}"`);
+  const site = `name: "${longName}" description: "${longName}" rules: ["${longName}"] contact: "layla@example.org" privacy: "${longName}"`;
   await act(layla, 'describeSite', `${site} language: "en" version: 0`);
   await fetch(`${url}/graphql`, {
     method: 'POST',
@@ -182,9 +217,9 @@ async function createContent(url: string, smtp: SmtpServer) {
   const quote = await sami.post(`${'و'.repeat(90)} #قوارب`, { quote: post.id, media: await image() });
   await act(layla, 'bookmark', `id: "${quote.id}"`);
   await act(layla, 'follow', 'handle: "sami"');
-  const { list } = (await layla.ask('mutation { createList(input: { title: "البحّارة" }) { list { id } } }')).createList;
+  const { list } = (await layla.ask(`mutation { createList(input: { title: "${longName}" }) { list { id } } }`)).createList;
   await act(layla, 'addToList', `id: "${list.id}" handle: "sami"`);
-  const created = 'createChannel(input: { name: "لجنة الميناء" description: "قرارات اللجنة" access: APPROVAL }) { channel { id } }';
+  const created = `createChannel(input: { name: "${longName}" description: "${longName}" access: APPROVAL }) { channel { id } }`;
   const { channel } = (await layla.ask(`mutation { ${created} }`)).createChannel;
   await act(sami, 'joinChannel', `id: "${channel.id}"`);
   await layla.post('الاجتماع غدًا', { channel: channel.id });
@@ -195,6 +230,13 @@ async function createContent(url: string, smtp: SmtpServer) {
   await act(huda, 'unfollow', 'handle: "layla"');
   await act(layla, 'lockAccount', '');
   await act(huda, 'follow', 'handle: "layla"');
+  for (const stranger of strangers) await stranger.post(`مرحبًا يا جارتنا @layla #${longName}`, { inReplyTo: post.id });
+  await act(strangers[0], 'follow', 'handle: "layla"');
+  await act(strangers[0], 'joinChannel', `id: "${channel.id}"`);
+  await act(layla, 'report', `handle: "${strangers[0].handle}" reason: "${longName}"`);
+  await act(layla, 'mute', `handle: "${(await signUp(url, longHandle('d')))[0].handle}"`);
+  await act(layla, 'followTag', `tag: "${longName}"`);
+  await act(layla, 'publishAnnouncement', `text: "${longName}"`);
 
   for (const address of ['old@example.org', 'sami@example.org']) await smtp.addConfirmedAddress(url, sami.token!, address);
   await act(sami, 'requestPasswordReset', 'account: "sami"');

@@ -29,6 +29,14 @@
 
   const isRing = ({ outlineStyle, boxShadow }) => outlineStyle !== 'none' || boxShadow.includes('inset');
 
+  function sticksOut(element) {
+    for (let above = element.parentElement; above !== document.body; above = above.parentElement)
+      if (getComputedStyle(above).overflowX !== 'visible') return false;
+    const { left, right } = element.getBoundingClientRect();
+    const spills = getComputedStyle(element).overflowX === 'visible' && element.scrollWidth > element.clientWidth + 16;
+    return left < 0 || right > innerWidth || spills;
+  }
+
   const tried = new Set();
   let before;
   let wanted;
@@ -41,7 +49,14 @@
       await document.fonts.ready;
     },
 
-    overflow: () => document.documentElement.scrollWidth - innerWidth,
+    /** If the page is wider than the window, returns by how much, and the innermost elements that stick out. */
+    overflow() {
+      const excess = document.documentElement.scrollWidth - innerWidth;
+      if (excess <= 0) return [];
+      const wide = all('body *').filter(sticksOut);
+      const innermost = wide.filter((each) => !wide.some((other) => other.parentElement === each));
+      return [`${excess} px too wide: ${[...new Set(innermost.map(kindOf))].join(', ')}`];
+    },
 
     /** Returns visible and screen reader text that contains Latin letters, except posts, code and text marked as untranslatable. */
     texts() {

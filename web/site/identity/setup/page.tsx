@@ -47,7 +47,15 @@ function UnusableLink({ isUsed }: { readonly isUsed: boolean }) {
       <h1>{t('setup.title')}</h1>
       <div class="registration-note" role="alert">
         <p>{isUsed ? t('error.setupLinkUsed') : t('error.setupLinkInvalid')}</p>
-        <p>{rich('setup.newLink', { command: <bdi class="command">npx starling setup</bdi> })}</p>
+        <p>
+          {rich('setup.newLink', {
+            command: (
+              <bdi class="command" translate={false}>
+                npx starling setup
+              </bdi>
+            ),
+          })}
+        </p>
       </div>
       <a class="button main" href={siteUrl(viewer.value ? '/' : '/login')}>
         {viewer.value ? t('common.continue') : t('login.logIn')}
