@@ -12,7 +12,7 @@ export type MigrationRow =
   | Row<{ type: 'post'; id: Id; author: Id; createdAt: Time }, PostFields>
   | Row<{ type: 'post'; id: Id; deleted: true }, PostFields>
   | Row<{ type: 'repost'; user: Id; post: Id }>
-  | Row<{ type: 'like'; user: Id; post: Id }>
+  | Row<{ type: 'like'; user: Id; post: Id }, { emoji: string }>
   | Row<{ type: 'record'; user: Id; collection: string; key: string }, { data: Data }>;
 
 export type RowOfType<Type> = MigrationRow & { readonly type: Type };

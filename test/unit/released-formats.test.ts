@@ -23,6 +23,8 @@ const withResolvedNames = [
   'CorrectPost',
 ];
 const newFields: Readonly<Record<string, Command>> = {
+  'MigrateLike.emoji': { type: 'MigrateLike', emoji: '👍' } as Command,
+  'MigrateLike.changes': { type: 'MigrateLike', emoji: '👍', changes: true } as Command,
   'LikePost.emoji': { type: 'LikePost', emoji: '👍' } as Command,
   ...Object.fromEntries(
     withResolvedNames.flatMap((type) =>

@@ -216,7 +216,7 @@ export const generators: Partial<Record<Command['type'], Generator>> = {
     ...(turn.oneIn(3) ? turn.own('PostLiked') : anyPost(turn)),
     emoji: turn.pick([undefined, '❤️', '👍', '🎉']),
   }),
-  MigrateLike: (turn) => ({ ...anyPost(turn), originalTime: 1_000 }),
+  MigrateLike: (turn) => ({ ...anyPost(turn), originalTime: 1_000, emoji: turn.pick([undefined, '👍']) }),
   MigrateFollow: ({ otherId }) => ({ followeeId: otherId, originalTime: 1_000 }),
   MigrateRepost: (turn) => ({ ...anyPost(turn), originalTime: 1_000, history: turn.oneIn(2) }),
   MigrateBlock: ({ otherId, oneIn }) => ({ blockedId: otherId, ends: oneIn(3) }),

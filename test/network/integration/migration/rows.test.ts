@@ -46,6 +46,7 @@ test.each([
   [{ type: 'user', id: 1, handle: 'José' }, '"handle" must have'],
   [{ type: 'user', id: 1, data: { text: 'x'.repeat(1_024) } }, 'at most 1024 bytes'],
   [{ type: 'follow', follower: 1, followee: '1' }, 'cannot follow themselves'],
+  [{ type: 'like', user: 1, post: 1, emoji: ':fire:' }, '"emoji" must be exactly one Unicode emoji'],
   [{ type: 'like', user: 1 }, '"post" is missing'],
 ])('explains what is wrong with %j', (row, message) =>
   expect(parseLines(['', typeof row === 'string' ? row : JSON.stringify(row)], 7, now)).toEqual({

@@ -56,6 +56,25 @@ test('the command finds every type that the file lacks, and its deletions spare 
   });
 });
 
+test('a newer row changes the emoji of a like, unless its user has changed it in Starling', async () => {
+  const like = (number: number, emoji?: string | null) => [{ type: 'like', user: 'e fan', post: 'e', updatedAt: day(number), emoji }];
+  const shown = async () => (await find('e', 'reactions { emoji }')).reactions.map(({ emoji }: { emoji: string }) => emoji).join();
+  await send([user('e'), user('e fan'), post('e', 'e', 1), ...like(2, '👍🏽')]);
+  expect(await shown()).toBe('👍');
+  for (const emoji of [undefined, '👍']) expect(await send(like(3, emoji), 'update')).toMatchObject({ unchanged: 1 });
+  expect(await codes(like(4, '🐦'), 'compare')).toEqual(['different']);
+  expect(await codes(like(4, '🐦'))).toEqual(['conflict']);
+  expect(await send(like(4, '🐦'), 'update')).toMatchObject({ updated: 1 });
+  expect(await shown()).toBe('❤️');
+  await product.server.request('mutation { setReactionEmojis(emojis: ["🐦", "🎉"]) { __typename } }');
+  await expect.poll(shown).toBe('🐦');
+  expect(await send(like(5, null), 'update')).toMatchObject({ updated: 1 });
+  expect(await shown()).toBe('❤️');
+  await act('e fan', 'like', `id: "${(await find('e', 'id')).id}", emoji: "🎉"`);
+  expect(await codes(like(6, '🐦'), 'update')).toEqual([kept]);
+  expect(await shown()).toBe('🎉');
+});
+
 test('relations end and begin again, and an older row never overrides a newer one', async () => {
   const { base, relations, all } = relationsOf('r');
   const at = (number: number, isDeleted: boolean) => relations.map((row) => ({ ...row, updatedAt: day(number), deleted: isDeleted }));

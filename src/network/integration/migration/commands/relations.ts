@@ -3,6 +3,7 @@ import type { UserEvent } from '../../../../events/event-types.ts';
 import { field } from '../../../../events/fields.ts';
 import type { BlocksState } from '../../../graph/blocks/commands.ts';
 import type { FollowState } from '../../../graph/follows/commands.ts';
+import { parseEmoji } from '../../../model/values/emoji.ts';
 import { parsePostId } from '../../../model/values/post-id.ts';
 import { checkMigratedAccount, initialMigrationState, migrationHandlers, subjectOf, type MigrationState } from './state.ts';
 
@@ -53,13 +54,23 @@ const reactionFields = { postId: field.id(parsePostId), authorId: field.userId, 
 const migrateLike = defineCommand('MigrateLike', {
   rateLimit: 'unlimited',
   format: 8,
-  fields: reactionFields,
+  requiredFormat: ({ emoji }) => (emoji === undefined ? undefined : 11),
+  fields: {
+    ...reactionFields,
+    emoji: field.id(parseEmoji).optional(),
+    /** The like exists, and only gets the emoji. */
+    changes: field.flag,
+  },
+  isValid: ({ emoji, changes }) => !changes || emoji !== undefined,
   fingerprint: ['postId'],
   conflictKey: ({ postId }) => postId,
-  decide: ({ postId, authorId, originalTime, ends }, state: MigrationState) =>
-    ends
-      ? end(state, subjectOf('like', postId), { type: 'PostUnliked', postId, authorId })
-      : begin(state, subjectOf('like', postId), { type: 'PostLiked', postId, authorId, originalTime }),
+  decide({ postId, authorId, originalTime, ends, emoji, changes }, state: MigrationState) {
+    const subject = subjectOf('like', postId);
+    if (ends) return end(state, subject, { type: 'PostUnliked', postId, authorId });
+    const liked = { type: 'PostLiked', postId, authorId, originalTime, ...(emoji && { emoji }) } as const;
+    if (changes) return state.migrated?.has(subject) ? accept(liked) : accept();
+    return begin(state, subject, liked);
+  },
 });
 
 const migrateRepost = defineCommand('MigrateRepost', {

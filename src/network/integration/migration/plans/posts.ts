@@ -41,7 +41,7 @@ export function planPosts(batch: Batch, deletions: ReadonlyMap<string, PostRow>)
       posts,
     );
     function plan(row: Row): Plan {
-      if (row.type === 'repost') return planReaction(batch, row, targetOf(posts, row.post), reposts.has(row));
+      if (row.type === 'repost') return planReaction(batch, row, targetOf(posts, row.post), reposts.get(row));
       const [post, known] = [posts.existing.get(row.id), targetOf(posts, row.id)];
       if (known && !known.isPlaceholder) {
         if (known.channelId && !channels.has(known.channelId)) return planOfDeletedChannel(batch, row, posts, readers);

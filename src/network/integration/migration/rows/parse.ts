@@ -9,6 +9,7 @@ import { parseBio, toValidName } from '../../../identity/accounts/names.ts';
 import { parseHandleInput } from '../../../model/lookups.ts';
 import { channelAccesses, channelPostings } from '../../../model/values/channel.ts';
 import { encodeData } from '../../../model/values/data-input.ts';
+import { heart, parseEmoji } from '../../../model/values/emoji.ts';
 import type { Rejected } from '../outcome.ts';
 import { readBoolean, readChoice, readDate, readId, readOptionalId, readText, required, toId, type Fields } from './fields.ts';
 import {
@@ -17,6 +18,7 @@ import {
   rowTypes,
   type ChannelRow,
   type Common,
+  type LikeRow,
   type MigrationRow,
   type PostRow,
   type RecordRow,
@@ -48,13 +50,13 @@ const fieldsByType: Readonly<Record<RowType, readonly string[]>> = {
     ...postStateFields,
   ],
   repost: ['user', 'post'],
-  like: ['user', 'post'],
+  like: ['user', 'post', 'emoji'],
   record: ['user', 'collection', 'key', 'post', 'data'],
 };
 
 /** A deleted row's content is never stored, so a fault in it must not hold up the deletion. */
 const noContent = Object.fromEntries(
-  ['handle', 'name', 'bio', 'description', 'text', 'topics', 'mentions', 'contentWarning', 'language', 'data', 'role', 'bot'].map(
+  ['handle', 'name', 'bio', 'description', 'text', 'topics', 'mentions', 'contentWarning', 'language', 'data', 'role', 'bot', 'emoji'].map(
     (name) => [name, undefined],
   ),
 );
@@ -116,11 +118,20 @@ function parseFields(type: RowType, fields: Fields, common: Common, now: number)
     case 'post':
       return parsePost(fields, common, now);
     case 'repost':
-    case 'like':
       return { type, ...common, user: id('user'), post: id('post') };
+    case 'like':
+      return { type, ...common, user: id('user'), post: id('post'), ...readEmoji(fields) };
     case 'record':
       return parseRecordRow(fields, common);
   }
+}
+
+/** The emoji need not be on the site's list, so that a product loses nothing by migrating first. */
+function readEmoji(fields: Fields): Pick<LikeRow, 'emoji'> {
+  if (fields['emoji'] === undefined) return {};
+  const emoji = parseEmoji(readText(fields, 'emoji') ?? heart);
+  if (emoji === undefined) throw badUserInput('"emoji" must be exactly one Unicode emoji, such as 👍. Use null for a plain like.');
+  return { emoji };
 }
 
 function parseUser(fields: Fields, common: Common): UserRow {

@@ -96,9 +96,11 @@ export interface LikeRow extends Common {
   readonly type: 'like';
   readonly user: string;
   readonly post: string;
+  /** Without it, a new like is a heart, and an existing one keeps its emoji. */
+  readonly emoji?: string;
 }
 
-export interface RepostRow extends Omit<LikeRow, 'type'> {
+export interface RepostRow extends Omit<LikeRow, 'type' | 'emoji'> {
   readonly type: 'repost';
 }
 
