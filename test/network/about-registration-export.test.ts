@@ -226,6 +226,7 @@ describe('an account export', () => {
     const reactions = ['like', 'bookmark', 'repost'].map((reaction) => `${reaction}(input: { id: "${others.id}" })`);
     for (const call of [
       ...reactions,
+      `like(input: { id: "${others.id}", emoji: "🎉" })`,
       `deletePost(input: { id: "${regretted.id}" })`,
       'follow(input: { handle: "ben" })',
       'block(input: { handle: "cleo" })',
@@ -249,6 +250,8 @@ describe('an account export', () => {
     expect(await read('muted_accounts.csv')).toContain('\nada@starling.example,true\n');
     expect(await read('bookmarks.csv')).toBe(`${others.url}\n`);
     expect(JSON.parse(await read('likes.json'))).toMatchObject({ totalItems: 1, orderedItems: [others.url] });
+    expect(JSON.parse(await read('reactions.json')).orderedItems).toEqual([{ type: 'Like', object: others.url, content: '🎉' }]);
+    expect(await read('likes.html')).toContain('🎉');
     expect(JSON.parse(await read('outbox.json')).orderedItems.at(-1)).toMatchObject({ type: 'Announce', object: others.url });
     expect(JSON.parse(await read('private.json'))).toMatchObject({ email: 'mover@example.org' });
 

@@ -20,7 +20,7 @@ export async function countUnimported(folder: Folder, importsMessages: boolean, 
 /** The files that are imported or counted as skipped, and those that only present or repeat their content. */
 const accountedFor = {
   outbox:
-    /^(?:(?:outbox|actor|private|featured|likes|bookmarks|votes)\.json|(?:(?:following|blocked|muted)_accounts|followers|follows|lists|bookmarks)\.csv|messages\.ndjson)$/,
+    /^(?:(?:outbox|actor|private|featured|likes|reactions|bookmarks|votes)\.json|(?:(?:following|blocked|muted)_accounts|followers|follows|lists|bookmarks)\.csv|messages\.ndjson)$/,
   twitter:
     /^(?:(?:note-|community-|twitter-circle-)?tweets?|tweet-headers|account|profile|manifest|protected-history|like|following|block|mute|direct-messages?(?:-group)?|article)(?:-part\d+)?\.js$|^tweets\.csv$/,
 };

@@ -15,7 +15,11 @@ export interface ExportedAction {
 export const visiblePosts = `(${live}.posts other join ${live}.users author on author.id = other.author_id and ${canViewPost('$1', 'other')})`;
 export const otherColumns = `author.handle as other_handle, other.place as other_place, other.remote::json ->> 'uri' as other_uri`;
 
-export const selectActions = (table: string, time = 'mark.reacted_at') => `select mark.place, ${time}::float8 as time, ${otherColumns}
+export const selectActions = (
+  table: string,
+  time = 'mark.reacted_at',
+  ...columns: string[]
+) => `select ${['mark.place', ...columns].join(', ')}, ${time}::float8 as time, ${otherColumns}
   from ${live}.${table} mark join ${visiblePosts} on other.id = mark.post_id where mark.user_id = $1`;
 
 export const exportedPostUrl = ({ publicUrl, numericIds }: ExportSource, handle: string, place: string) =>
