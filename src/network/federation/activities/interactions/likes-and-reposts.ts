@@ -1,9 +1,13 @@
 import { viewerOf } from '../../../../gateway/context.ts';
+import type { PostResult } from '../../../content/posts/result.ts';
+import { findOfferedEmoji } from '../../../content/reactions/emojis.ts';
 import { likePost, repost, undoRepost, unlikePost } from '../../../content/reactions/service.ts';
 import { likeMessage, unlikeMessage } from '../../../messaging/direct-messages/service/write.ts';
 import type { Context } from '../../../model/context.ts';
+import { heart, parseEmoji } from '../../../model/values/emoji.ts';
 import type { PostId } from '../../../model/values/post-id.ts';
 import type { ActivityHandler } from '../../stores/actors/incoming.ts';
+import { findActivityUri, findLikeEmoji } from '../../delivery/ledger/queries.ts';
 import { identify, perform, type Reversible, type Performed } from '../../delivery/ledger/reversible.ts';
 import { findObject } from '../../stores/objects/queries.ts';
 import { recordReach } from '../../delivery/outbox/reach.ts';
@@ -25,18 +29,41 @@ async function findObjectId(services: FederatingServices, uri: string): Promise<
 }
 
 /**
- * An emoji reaction counts as a like. As on Mastodon, likes of remote posts are ignored: counting them would depend on whether the post has
+ * An emoji reaction is a like. Of a user's several reactions to a post, the newest applies. As on Mastodon, likes of remote posts are ignored: counting them would depend on whether the post has
  * arrived yet.
  */
 export const like: Reversible = {
   kind: 'Like',
   types: ['Like', 'EmojiReact'],
   findTarget: async (services, uri) => (isLocalUri(services.federation.origin, uri) ? findObjectId(services, uri) : undefined),
+  readEmoji(activity) {
+    const text = activity['_misskey_reaction'] ?? activity['content'];
+    const emoji = typeof text === 'string' ? parseEmoji(text) : undefined;
+    return emoji === heart ? undefined : emoji;
+  },
   async set(context, id, isOn) {
-    const result = await (isOn ? likePost : unlikePost)(context, { id });
+    const result = isOn ? ((await applyEmoji(context, id)) ?? (await likePost(context, { id }))) : await unlikePost(context, { id });
     await (result.ok ? noteCopy(context, result.postId) : (isOn ? likeMessage : unlikeMessage)(context, { id }));
   },
+  afterUndo: applyEmoji,
 };
+
+/**
+ * Likes the post with the emoji that the ledger has, and returns undefined if it has none. It checks again after each command, because a
+ * concurrent request may have recorded another emoji, or the last Undo.
+ */
+async function applyEmoji(context: Context, id: string): Promise<PostResult | undefined> {
+  const { database } = context.services;
+  const subject = { userId: viewerOf(context), kind: like.kind, target: id };
+  let result: PostResult | undefined;
+  for (let applied: string | undefined; ;) {
+    const emoji = await findLikeEmoji(database, subject);
+    if (emoji === applied) return result;
+    if (emoji === undefined) return (await findActivityUri(database, subject)) === undefined ? unlikePost(context, { id }) : result;
+    result = await likePost(context, { id, emoji: findOfferedEmoji(context, emoji) ?? heart });
+    applied = emoji;
+  }
+}
 
 export const announce: Reversible = {
   kind: 'Announce',

@@ -1,10 +1,10 @@
 import type { Feature } from '../../../model/feature.ts';
-import { ledgerTable } from './table.ts';
+import { ledgerEmojis, ledgerTable } from './table.ts';
 import { keepIfCreatedBy } from '../../../model/declarations/recovery.ts';
 
 export const ledgerFeature: Feature = {
   state: {
-    migrations: [ledgerTable],
+    migrations: [ledgerTable, ledgerEmojis],
     tables: [
       {
         name: 'starling.federation_ledger',

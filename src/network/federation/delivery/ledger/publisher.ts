@@ -4,9 +4,10 @@ import { toIsoTime } from '../../../../platform/iso-time.ts';
 import { isLocalOnly } from '../../../identity/privacy/reach.ts';
 import type { Context } from '../../../model/context.ts';
 import { live } from '../../../model/sql/live-schema.ts';
+import { heart } from '../../../model/values/emoji.ts';
 import { findActorById } from '../../stores/actors/queries.ts';
 import { findObjectUri } from '../../stores/objects/queries.ts';
-import { expireAll, findActivityUri, isRetracted, recordRetraction, replaceActivity } from './queries.ts';
+import { expireAll, findActivityUri, findLikeEmoji, isRetracted, recordRetraction, replaceActivity } from './queries.ts';
 import { contextFor, type FederatingServices } from '../../server/services.ts';
 import { uriOfUser, readKey } from '../../server/local-users.ts';
 import { activityUri } from '../../protocol/local-uris.ts';
@@ -22,6 +23,8 @@ interface RelationJob {
   readonly isOn: boolean;
   /** The relation may never have existed, so the Undo is sent only if the ledger has its activity. */
   readonly ifSent?: true;
+  /** Only for a Like that is not a heart. */
+  readonly emoji?: string;
 }
 
 function relationChange(sender: UserId, recipient: UserId, job: RelationJob): Outgoing<RelationJob> {
@@ -52,9 +55,17 @@ export const relationPublisher: Publisher<RelationJob> = {
         ]);
       case 'UserUnblocked':
         return change('Block', event.blockedId, false);
-      case 'PostLiked':
+      case 'PostLiked': {
+        const { authorId, postId: target, emoji } = event;
+        if (emoji === undefined) return change('Like', authorId, true, target);
+        // Some servers keep several reactions of one user, and others ignore a second Like.
+        return [
+          relationChange(user, authorId, { type: 'Like', target, isOn: false, ifSent: true }),
+          relationChange(user, authorId, { type: 'Like', target, isOn: true, ...(emoji !== heart && { emoji }) }),
+        ];
+      }
       case 'PostUnliked':
-        return change('Like', event.authorId, event.type === 'PostLiked', event.postId);
+        return change('Like', event.authorId, false, event.postId);
       case 'MessageLiked':
         return change('Like', event.senderId, true, event.messageId);
       case 'MessageUnliked':
@@ -65,7 +76,8 @@ export const relationPublisher: Publisher<RelationJob> = {
         return undefined;
     }
   },
-  async write({ type, target, isOn, ifSent }, { services, context, actor, id, place, time }) {
+  async write(job, { services, context, actor, id, place, time }) {
+    const { type, target, isOn, ifSent, emoji } = job;
     const { database } = services;
     const subject = { userId: viewerOf(context), kind: type, target };
     const object = type === 'Like' ? await findObjectUri(services, target) : (await findActorById(database, target as UserId))?.uri;
@@ -73,7 +85,7 @@ export const relationPublisher: Publisher<RelationJob> = {
     const common = { published: toIsoTime(time), ...(type !== 'Like' && { to: [object] }) };
     const earlier = await findActivityUri(database, subject);
     const isPrivateBlock = type === 'Block' && (await isLocalOnly(services, subject.userId));
-    const { isEstablished, isWanted } = await readRelation(context, type, target);
+    const { isEstablished, isWanted } = type === 'Like' ? await readLike(context, job, earlier) : await readRelation(context, type, target);
     if (!isOn) {
       if (isEstablished || (earlier === undefined && (ifSent || isPrivateBlock))) return undefined;
       await expireAll(database, subject);
@@ -85,10 +97,13 @@ export const relationPublisher: Publisher<RelationJob> = {
     // It was collected again, and a later Follow has taken its place.
     if (type === 'Follow' && (await isRetracted(database, { actorUri: actor, uri: id }))) return undefined;
     if (type === 'Follow' && (await hasLaterFollow(database, subject.userId, target as UserId, place))) return undefined;
-    await replaceActivity(database, { actorUri: actor, uri: id }, subject);
+    await replaceActivity(database, { actorUri: actor, uri: id, emoji }, subject);
     // A server may refuse everything that is addressed to someone who blocks the sender.
     const isMutual = type === 'Block' && (await context.loaders.relations.load(target as UserId)).blockedBy;
-    return { activity: { ...common, type, object }, ...(isMutual && { ifRefused: 'give-up' as const }) };
+    return {
+      activity: { ...common, type, object, ...(emoji && { content: emoji, _misskey_reaction: emoji }) },
+      ...(isMutual && { ifRefused: 'give-up' as const }),
+    };
   },
   // GoToSocial matches an Undo only by the id of its activity, which can be derived again.
   async remember({ event, user, place, time }, services) {
@@ -116,17 +131,32 @@ function startedRelation(event: DomainEvent): [recipient: UserId, job: RelationJ
   return event.type === 'UserBlocked' ? [event.blockedId, { type: 'Block', target: event.blockedId, isOn: true }] : undefined;
 }
 
-/** A job may be older than the relation's current state. A pending follow is wanted, but not established. */
-async function readRelation(
+/** A job may be older than the relation's current state. */
+interface RelationState {
+  /** What was last sent still holds, so it must not be undone. */
+  readonly isEstablished: boolean;
+  /** What the job would begin still holds. */
+  readonly isWanted: boolean;
+}
+
+/** A Like holds only while the like has its emoji. `earlier` is the id of the last one that was sent. */
+async function readLike(
   context: Context,
-  type: RelationJob['type'],
-  target: string,
-): Promise<{ isEstablished: boolean; isWanted: boolean }> {
-  if (type === 'Like') {
-    const text = `select from ${live}.likes where user_id = $1 and post_id = $2 union all select from ${live}.message_likes where user_id = $1 and message_id = $2`;
-    const likes = (await context.services.database.query({ name: 'has-like', text, values: [context.viewerId, target] })).length > 0;
-    return { isEstablished: likes, isWanted: likes };
-  }
+  { target, isOn, emoji = heart }: RelationJob,
+  earlier: string | undefined,
+): Promise<RelationState> {
+  const { database } = context.services;
+  const userId = viewerOf(context);
+  const text = `select coalesce(emoji, '${heart}') as emoji from ${live}.likes where user_id = $1 and post_id = $2
+    union all select '${heart}' from ${live}.message_likes where user_id = $1 and message_id = $2`;
+  const [like] = await database.query<{ emoji: string }>({ name: 'own-like', text, values: [userId, target] });
+  if (like === undefined) return { isEstablished: false, isWanted: false };
+  const sent = isOn || earlier === undefined ? like.emoji : await findLikeEmoji(database, { userId, kind: 'Like', target });
+  return { isEstablished: like.emoji === (sent ?? heart), isWanted: like.emoji === emoji };
+}
+
+/** A pending follow is wanted, but not established. */
+async function readRelation(context: Context, type: 'Follow' | 'Block', target: string): Promise<RelationState> {
   const { follows, requested, blocks } = await context.loaders.relations.load(target as UserId);
   return type === 'Block' ? { isEstablished: blocks, isWanted: blocks } : { isEstablished: follows, isWanted: follows || requested };
 }

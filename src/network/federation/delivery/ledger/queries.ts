@@ -1,5 +1,6 @@
 import type { UserId } from '../../../../events/ids.ts';
 import type { Queryable } from '../../../../projections/postgres/database.ts';
+import { heart } from '../../../model/values/emoji.ts';
 import { shortHash } from '../../stores/actors/commands.ts';
 import { sharedLookup } from '../../server/shared-lookup.ts';
 
@@ -16,6 +17,8 @@ export interface Subject {
 export interface ActivityRef {
   readonly actorUri: string;
   readonly uri: string;
+  /** Only for a Like that is not a heart. */
+  readonly emoji?: string | undefined;
 }
 
 const ledger = 'starling.federation_ledger';
@@ -35,14 +38,14 @@ export async function recordActivity(db: Queryable, activity: ActivityRef, subje
   const isNewer = 'coalesce(excluded.published > old.published, old.is_applied and old.undone_by is not null)';
   const [row] = await db.query<{ is_applied: boolean }>({
     name: 'record-activity',
-    text: `insert into ${ledger} as old (user_id, kind, target, actor, activity, uri, published, expires_at)
-      values ($1, $2, $3, $4, $5, $6, $7, ${activityExpiry})
+    text: `insert into ${ledger} as old (user_id, kind, target, actor, activity, uri, published, emoji, expires_at)
+      values ($1, $2, $3, $4, $5, $6, $7, $8, ${activityExpiry})
       on conflict (actor, activity) do update set user_id = $1, kind = $2, target = $3, published = greatest(old.published, $7),
         is_applied = old.is_applied and not ${isNewer}, undone_by = case when not ${isNewer} then old.undone_by end,
-        received_at = case when ${isNewer} then now() else old.received_at end,
+        received_at = case when ${isNewer} then now() else old.received_at end, emoji = case when ${isNewer} then $8 else old.emoji end,
         uri = case when ${isNewer} then $6 else old.uri end, expires_at = case when ${isNewer} then excluded.expires_at else old.expires_at end
       returning is_applied`,
-    values: [...valuesOf(subject), ...keyOf(activity), activity.uri, published ?? null],
+    values: [...valuesOf(subject), ...keyOf(activity), activity.uri, published ?? null, activity.emoji ?? null],
   });
   return !row!.is_applied;
 }
@@ -53,9 +56,10 @@ export async function replaceActivity(db: Queryable, activity: ActivityRef, subj
   if (earlier !== undefined && earlier !== activity.uri) await retractAll(db, subject, activity.uri);
   await db.query({
     name: 'replace-activity',
-    text: `insert into ${ledger} as old (user_id, kind, target, actor, activity, uri, expires_at) values ($1, $2, $3, $4, $5, $6, ${activityExpiry})
+    text: `insert into ${ledger} as old (user_id, kind, target, actor, activity, uri, emoji, expires_at)
+      values ($1, $2, $3, $4, $5, $6, $7, ${activityExpiry})
       on conflict (actor, activity) do update set uri = $6, undone_by = null, expires_at = excluded.expires_at where old.undone_by is not null`,
-    values: [...valuesOf(subject), ...keyOf(activity), activity.uri],
+    values: [...valuesOf(subject), ...keyOf(activity), activity.uri, activity.emoji ?? null],
   });
 }
 
@@ -156,6 +160,13 @@ export function listRestrictions(db: Queryable, userId: UserId, kind: string): P
 export async function findActivityUri(db: Queryable, subject: Subject): Promise<string | undefined> {
   const text = `select uri from ${ledger} where ${ofSubject} and undone_by is null order by received_at desc limit 1`;
   return (await db.query<{ uri: string }>({ name: 'find-activity', text, values: valuesOf(subject) }))[0]?.uri;
+}
+
+/** The emoji of the latest Like that has not been undone. Undefined if there is none, or if the ledger has nothing but hearts for the subject. */
+export async function findLikeEmoji(db: Queryable, subject: Subject): Promise<string | undefined> {
+  const text = `select coalesce(emoji, '${heart}') as emoji from ${ledger} where ${ofSubject} and undone_by is null
+    and exists (select from ${ledger} where ${ofSubject} and emoji is not null) order by received_at desc limit 1`;
+  return (await db.query<{ emoji: string }>({ name: 'find-like-emoji', text, values: valuesOf(subject) }))[0]?.emoji;
 }
 
 /** Stands in for a lost entry of a remote user. Its key is no activity's, and it leaves alone what has arrived since the loss. */

@@ -2,7 +2,7 @@ import type { Context } from '../../../model/context.ts';
 import type { RemoteActor } from '../../stores/actors/actor.ts';
 import { findActor } from '../../stores/actors/queries.ts';
 import type { ActivityHandler, Incoming } from '../../stores/actors/incoming.ts';
-import { documentOf, hasType, uriOf } from '../../protocol/document.ts';
+import { documentOf, hasType, uriOf, type Document } from '../../protocol/document.ts';
 import { remoteContext, type FederatingServices } from '../../server/services.ts';
 import { readTime } from '../../protocol/vocabulary/text.ts';
 import {
@@ -28,8 +28,11 @@ export interface Reversible {
   findTarget(services: FederatingServices, objectUri: string): Promise<string | undefined>;
   /** Whether an Undo that names another id has overtaken the activity. */
   isWithdrawn?(services: FederatingServices, performed: Performed): Promise<boolean>;
+  readEmoji?(activity: Document): string | undefined;
   /** Calls a use case. It must be safe to repeat. */
   set(context: Context, target: string, isOn: boolean): Promise<unknown>;
+  /** Runs after each Undo. The activities that remain may mean something else than the one that was undone. */
+  afterUndo?(context: Context, target: string): Promise<unknown>;
 }
 
 export interface Performed {
@@ -37,6 +40,7 @@ export interface Performed {
   readonly uri: string;
   readonly published: number | undefined;
   readonly target: string;
+  readonly emoji?: string | undefined;
 }
 
 /** An activity without an id is identified by its body. */
@@ -46,9 +50,9 @@ export function identify({ activity, actorUri, commandId }: Incoming): Pick<Perf
 
 /** Applies an activity, unless it is a duplicate or its Undo has overtaken it. */
 export async function perform(services: FederatingServices, reversible: Reversible, performed: Performed): Promise<void> {
-  const { actor, uri, published, target } = performed;
+  const { actor, uri, published, target, emoji } = performed;
   const [activity, subject] = [
-    { actorUri: actor.uri, uri },
+    { actorUri: actor.uri, uri, emoji },
     { userId: actor.userId, kind: reversible.kind, target },
   ];
   if (!(await recordActivity(services.database, activity, subject, published))) return;
@@ -62,7 +66,8 @@ export function reversibleHandler(reversible: Reversible): ActivityHandler {
   return async (incoming) => {
     const objectUri = uriOf(incoming.activity['object']);
     const target = objectUri && (await reversible.findTarget(incoming.services, objectUri));
-    if (target) await perform(incoming.services, reversible, { actor: await incoming.ensureActor(), target, ...identify(incoming) });
+    const emoji = reversible.readEmoji?.(incoming.activity);
+    if (target) await perform(incoming.services, reversible, { actor: await incoming.ensureActor(), target, emoji, ...identify(incoming) });
     return true;
   };
 }
@@ -89,6 +94,7 @@ export function undoHandler(reversibles: readonly Reversible[]): ActivityHandler
     if (reversible.isExclusive || !isKnown) await retractAll(database, subject, commandId, { published, receivedAt });
     if (actor.isSuspended) await prolongRetractions(database, subject);
     await endIfUndone(services, reversible, subject);
+    await reversible.afterUndo?.(remoteContext(services, subject), target);
     return true;
   };
 }

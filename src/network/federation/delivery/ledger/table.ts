@@ -24,3 +24,11 @@ create table if not exists starling.federation_ledger (
 create index if not exists federation_ledger_by_target on starling.federation_ledger (user_id, kind, target);
 create index if not exists federation_ledger_expiry on starling.federation_ledger (expires_at);`,
 };
+
+export const ledgerEmojis: StateTableSql = {
+  name: 'federation ledger emojis',
+  schema: 'starling',
+  sql: `
+-- The emoji of a Like. Null for a heart.
+alter table starling.federation_ledger add column if not exists emoji text;`,
+};

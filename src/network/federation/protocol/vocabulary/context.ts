@@ -26,6 +26,7 @@ const context = [
     value: 'schema:value',
     quoteUrl: 'as:quoteUrl',
     _misskey_quote: 'https://misskey-hub.net/ns#_misskey_quote',
+    _misskey_reaction: 'https://misskey-hub.net/ns#_misskey_reaction',
     quote: reference('https://w3id.org/fep/044f#quote'),
     quoteAuthorization: reference('https://w3id.org/fep/044f#quoteAuthorization'),
     QuoteRequest: 'https://w3id.org/fep/044f#QuoteRequest',
