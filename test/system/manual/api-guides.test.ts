@@ -1,7 +1,9 @@
 import { copyFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { runInNewContext } from 'node:vm';
 import { buildSchema, parse, validate } from 'graphql';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { createClient } from '../../../client/src/node.ts';
 import { readSchemaText } from '../../../src/api/graphql/schema-text.ts';
 import { codeBlocksOf, findExample, runShell } from '../../support/code-blocks.ts';
 import { gql, register, gqlResponse } from '../../support/graphql-client.ts';
@@ -49,4 +51,18 @@ test.each(['graphql', 'authentication', 'media', 'rest'])('the curl example in %
   const response = await runShell(command.replaceAll('localhost:8080', system.urls[0]), { cwd, env: { TOKEN: token } });
   const keysOf = (json: string) => json.match(/"\w+":/g)!;
   expect(keysOf(response)).toEqual(expect.arrayContaining(keysOf(output)));
+});
+
+test('the function in reactions.md adds, changes and removes a reaction', async () => {
+  await gql(system.urls[0], 'mutation { setReactionEmojis(emojis: ["👍", "🎉"]) { __typename } }', {}, serverKey);
+  const client = createClient({ url: system.urls[0], token });
+  const { code } = codeBlocksOf(readPage('docs/building/reactions.md')).find(({ language }) => language === 'js')!;
+  const toggleReaction = runInNewContext(`${code}; toggleReaction`, { client });
+  let { post } = (await client.request('mutation { createPost(input: { text: "Soup" }) { post { id viewerReaction } } }')).createPost;
+  for (const emoji of ['👍', '🎉']) {
+    post = await toggleReaction(post, emoji);
+    expect(post).toMatchObject({ likeCount: 1, viewerReaction: emoji, reactions: [{ emoji, count: 1 }] });
+  }
+  expect(await toggleReaction(post, '🎉')).toMatchObject({ likeCount: 0, viewerReaction: null, reactions: [] });
+  client.close();
 });
