@@ -53,6 +53,7 @@ import { profileTexts } from './catalogue/profile.ts';
 import { quotePoliciesTexts } from './catalogue/quote-policies.ts';
 import { quotesTexts } from './catalogue/quotes.ts';
 import { rankedTexts } from './catalogue/ranked.ts';
+import { reactionsTexts } from './catalogue/reactions.ts';
 import { registrationTexts } from './catalogue/registration.ts';
 import { reportsTexts } from './catalogue/reports.ts';
 import { scheduledPostsTexts } from './catalogue/scheduled-posts.ts';
@@ -127,6 +128,7 @@ export const catalogue = {
   ...quotePoliciesTexts,
   ...quotesTexts,
   ...rankedTexts,
+  ...reactionsTexts,
   ...registrationTexts,
   ...reportsTexts,
   ...scheduledPostsTexts,

@@ -22,6 +22,7 @@ import { privateNotes } from './features/private-notes.ts';
 import { threadActivity } from './features/thread-activity.ts';
 import { threads } from './features/threads.ts';
 import { composing } from './features/posts.ts';
+import { reactions } from './features/reactions.ts';
 import { reading } from './features/reading.ts';
 import { replyOrder } from './features/reply-order.ts';
 import { removals } from './features/removals.ts';
@@ -45,6 +46,7 @@ const suites = {
   'new replies and followed threads': threadActivity,
   'search and media in a channel': channelSearch,
   'posts that change on an open page': postStates,
+  'emoji reactions on a phone': reactions,
   'a reported channel on phones': channelCases,
   'undoing removals on phones': removals,
   'what a channel tells its managers and members': channelManagers,

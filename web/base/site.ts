@@ -14,6 +14,8 @@ export const isMembersOnly = signal(metaContent('name="members-only"') !== undef
 export const isSmallCommunity = signal(metaContent('name="small-community"') !== undefined);
 /** The most graphemes in a post. */
 export const postLength = signal(Number(metaContent('name="post-length"') ?? 500));
+/** The emoji that a like can have, starting with the heart. */
+export const reactionEmojis = signal<readonly string[]>(metaContent('name="reaction-emojis"')?.split(' ') ?? []);
 /** The logo, which may be wide. Null if the site has none of its own. */
 export const logoUrl = signal(imageUrl('logo'));
 /** Null if the site has no cover picture. */

@@ -5,14 +5,18 @@ import { placeMenu } from './place-menu.ts';
 import './menu.css';
 
 export interface MenuItem {
-  readonly icon: IconName;
+  readonly icon?: IconName;
   readonly text: string;
+  /** Follows the text in small print. */
+  readonly detail?: string;
   readonly run: () => void;
   readonly isDanger?: boolean;
   /** The item stays focusable, so that its text can say why. */
   readonly isDisabled?: boolean;
   /** Makes the item a checkbox. The menu stays open when it is toggled, and shows the result. */
   readonly isChecked?: boolean;
+  /** Makes the item a radio button. */
+  readonly isSelected?: boolean;
 }
 
 interface MenuProps {
@@ -49,7 +53,8 @@ export function Menu({ label, items, buttonClass = 'round-button', children }: M
     if (!isOpen) return;
     const all = buttons();
     const at = all.indexOf(document.activeElement as HTMLElement);
-    const next = { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: -1 }[event.key];
+    const right = document.dir === 'rtl' ? -1 : 1;
+    const next = { ArrowDown: at + 1, ArrowUp: at - 1, ArrowRight: at + right, ArrowLeft: at - right, Home: 0, End: -1 }[event.key];
     if (event.key === 'Escape') close();
     else if (event.key === 'Tab') setOpen(false);
     if (next !== undefined) all.at(next % all.length)?.focus();
@@ -71,12 +76,12 @@ export function Menu({ label, items, buttonClass = 'round-button', children }: M
       </button>
       {isOpen && (
         <div role="menu" aria-label={label}>
-          {items().map(({ icon, text, run, isDanger, isDisabled, isChecked }) => (
+          {items().map(({ icon, text, detail, run, isDanger, isDisabled, isChecked, isSelected }) => (
             <button
               key={text}
               type="button"
-              role={isChecked === undefined ? 'menuitem' : 'menuitemcheckbox'}
-              aria-checked={isChecked}
+              role={isChecked === undefined ? (isSelected === undefined ? 'menuitem' : 'menuitemradio') : 'menuitemcheckbox'}
+              aria-checked={isChecked ?? isSelected}
               tabIndex={-1}
               class={isDanger ? 'danger' : ''}
               aria-disabled={isDisabled}
@@ -86,8 +91,9 @@ export function Menu({ label, items, buttonClass = 'round-button', children }: M
                 run();
               }}
             >
-              <Icon name={icon} />
+              {icon && <Icon name={icon} />}
               {text}
+              {detail !== undefined && <small>{detail}</small>}
               {isChecked !== undefined && <Icon name="check" />}
             </button>
           ))}

@@ -2,7 +2,7 @@ import type { IResolvers } from 'mercurius';
 import { viewerIn } from '../gateway.ts';
 import { groupByThread } from './grouping.ts';
 import { numberOf, type NewPost, type SitePeer, type SiteWrites } from './site-peer.ts';
-import { lineView, notificationView, postView, threadView, userView } from './views.ts';
+import { lineView, notificationView, postView, threadView, userView, likesView } from './views.ts';
 
 /** Each root field builds its whole result, so that nested fields need neither resolvers nor further queries. */
 export function siteResolvers(peer: SitePeer): IResolvers {
@@ -43,7 +43,8 @@ export function siteResolvers(peer: SitePeer): IResolvers {
 function mutations(writes: SiteWrites) {
   return {
     async like(_: unknown, { input }: { input: { id: string } }, context: unknown) {
-      return { post: { viewerLikes: true, ...(await writes.like(viewerIn(context), input.id)) }, userErrors: [] };
+      const { id, likeCount } = await writes.like(viewerIn(context), input.id);
+      return { post: { id, ...likesView(likeCount, true) }, userErrors: [] };
     },
     async follow(_: unknown, { input }: { input: { handle: string } }, context: unknown) {
       const { id, handle, name, followerCount } = await writes.follow(viewerIn(context), input.handle);

@@ -10,6 +10,11 @@ export function userView(id: string, handle: string, name: string, viewerFollows
   return { id, handle, name, viewerFollows, locked: false, viewerRequested: false, viewerBlocks: false, viewerMutes: false };
 }
 
+/** The peers have only plain likes. */
+export function likesView(likeCount: number, isLiked: boolean): object {
+  return { likeCount, reactions: likeCount > 0 ? [{ emoji: '❤️', count: likeCount }] : none, viewerReaction: isLiked ? '❤️' : null };
+}
+
 export function postView(row: PostRow, parentText: string | null = null): object {
   return {
     id: row.id,
@@ -19,8 +24,7 @@ export function postView(row: PostRow, parentText: string | null = null): object
     isReply: row.parent_id !== null,
     replyCount: row.reply_count,
     repostCount: row.repost_count,
-    likeCount: row.like_count,
-    viewerLikes: row.liked,
+    ...likesView(row.like_count, row.liked),
     viewerReposted: row.reposted,
     author: userView(row.author_id, row.handle, row.name, row.followed),
     inReplyTo: row.parent_id && {

@@ -18,6 +18,7 @@ import { addStaticFiles } from './static-files.ts';
 import { postPage } from './post.ts';
 import { profilePage } from './profile.ts';
 import { readPrivacyFacts } from '../../network/instance/about/privacy-facts.ts';
+import { reactionEmojis } from '../../network/content/reactions/setting.ts';
 import { postLength } from '../../network/content/post-length/setting.ts';
 import { smallCommunity } from '../../network/instance/small-community/setting.ts';
 import { checkRenamed, locationOf, type Renamed } from './renamed.ts';
@@ -205,6 +206,7 @@ export async function addSiteRoutes(
           ...site,
           ...appearance,
           postLength: services.settings.current(postLength),
+          reactionEmojis: services.settings.current(reactionEmojis),
           isSmallCommunity: services.settings.current(smallCommunity),
         },
         membersOnly.isOn || (!backendOnly && isClosed(request)),

@@ -46,7 +46,8 @@ export function createSitePage(
   path: string,
   content: PageContent,
   publicUrl: string,
-  site: About & Appearance & { readonly postLength: number; readonly isSmallCommunity: boolean },
+  site: About &
+    Appearance & { readonly postLength: number; readonly reactionEmojis: readonly string[]; readonly isSmallCommunity: boolean },
   isMembersOnly: boolean,
 ) => string {
   const title = /<title>[^<]*<\/title>/;
@@ -60,12 +61,16 @@ export function createSitePage(
     const base = html`<base href="${'../'.repeat(depth) || './'}" />`.markup;
     const noscript = html`<noscript><main class="plain">${content.body}${renderFooter(site)}</main></noscript>`.markup;
     const postLength = html`<meta name="post-length" content="${site.postLength}" />`.markup;
+    const emojis = html`<meta name="reaction-emojis" content="${site.reactionEmojis.join(' ')}" />`.markup;
     const community = site.isSmallCommunity ? '<meta name="small-community" content="true" />' : '';
     const image = content.image ?? previewImageOf(site, publicUrl);
     return applyAppearance(index, site)
       .replace('<html lang="en"', `<html lang="${site.language}" dir="${directionOf(site.language)}"`)
       .replace(title, () => renderHead(content, image, site).markup)
-      .replace('<head>', (head) => head + base + mode + federation + push + postLength + community + (isMembersOnly ? membersOnlyTags : ''))
+      .replace(
+        '<head>',
+        (head) => head + base + mode + federation + push + postLength + emojis + community + (isMembersOnly ? membersOnlyTags : ''),
+      )
       .replace('<body>', (body) => body + noscript);
   };
 }

@@ -83,7 +83,10 @@ export function createTown(node: DemoNode, random: Random, signal: AbortSignal) 
     /** Makes a random user like or repost a post, favoring newer posts. */
     async react(type: 'LikePost' | 'Repost'): Promise<void> {
       const [actor, post] = [anybody(), recent[Math.floor(random.float() ** 2 * recent.length)]];
-      if (post !== undefined && post.authorId !== idOf(actor)) await send(actor, { type, ...post });
+      // Most likes are plain.
+      const emoji = ['👍', '😂', '🎉'][Math.floor(random.float() * 10)];
+      if (post !== undefined && post.authorId !== idOf(actor))
+        await send(actor, { type, ...post, ...(type === 'LikePost' && emoji && { emoji }) });
     },
   };
 }

@@ -59,7 +59,7 @@ beforeAll(async () => {
 afterAll(() => system?.stop());
 
 test('replies, mentions, quotes, reposts and reactions need no statement', async () => {
-  expect(await nodesOfHome()).toContainEqual(expect.objectContaining({ id: root.postId, viewerLikes: true }));
+  expect(await nodesOfHome()).toContainEqual(expect.objectContaining({ id: root.postId, viewerReaction: expect.any(String) }));
   await expectNoStatements();
 });
 
@@ -104,7 +104,7 @@ test('a member with more likes than a first visit reads needs no statement', asy
   await system.caughtUp();
   expect(await recordStatements(system, openHome)).toContain('marks');
   await expectNoStatements();
-  expect(await nodesOfHome()).toContainEqual(expect.objectContaining({ id: root.postId, viewerLikes: true }));
+  expect(await nodesOfHome()).toContainEqual(expect.objectContaining({ id: root.postId, viewerReaction: expect.any(String) }));
 });
 
 test('a home page with channels needs no statement, and their threads need one for the read markers', async () => {

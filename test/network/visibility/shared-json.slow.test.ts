@@ -36,7 +36,7 @@ const withFields = (document: string, post: string, user: string) =>
 const withMoreFields = (document: string) =>
   withFields(
     document,
-    'reactions{emoji count} viewerReaction hashtags mentions{handle viewerFollows} viewerCanQuote viewerMutedWords pinned',
+    'viewerLikes hashtags mentions{handle viewerFollows} viewerCanQuote viewerMutedWords pinned',
     'url followerCount postCount followsViewer requestedViewer',
   );
 const withExtension = (document: string) => withFields(document, 'extProbe(factor:2)', 'extProbe');

@@ -164,7 +164,8 @@ export type Post = PostContent & {
   readonly replyCount: number;
   readonly repostCount: number;
   readonly likeCount: number;
-  readonly viewerLikes: boolean;
+  readonly reactions: ReadonlyArray<{ readonly emoji: string; readonly count: number }>;
+  readonly viewerReaction: string | null;
   readonly viewerReposted: boolean;
   readonly viewerBookmarked: boolean;
   readonly inReplyTo: {
@@ -180,7 +181,7 @@ export type Post = PostContent & {
   } | null;
   readonly author: Author;
 };
-export const postFragment = "fragment Post on Post{id url createdAt visibility isReply ...PostContent replyCount repostCount likeCount viewerLikes viewerReposted viewerBookmarked inReplyTo{id url author{handle name}}channel{id name access viewerRole}author{...Author}}";
+export const postFragment = "fragment Post on Post{id url createdAt visibility isReply ...PostContent replyCount repostCount likeCount reactions{emoji count}viewerReaction viewerReposted viewerBookmarked inReplyTo{id url author{handle name}}channel{id name access viewerRole}author{...Author}}";
 
 export type PageInfo = {
   readonly hasNextPage: boolean;

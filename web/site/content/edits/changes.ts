@@ -47,11 +47,11 @@ function applyState({ id, post }: PostStatesSubscription['states'][number]): voi
     if (!cachedUser(known.author.handle).peek()?.viewerBlocks) cachedPost(id).value = null;
     return;
   }
-  const { likeCount, viewerLikes, repostCount, viewerReposted, media } = known;
+  const { likeCount, reactions, viewerReaction, repostCount, viewerReposted, media } = known;
   const next = {
     ...known,
     ...post,
-    ...(isReacting('like', id) && { likeCount, viewerLikes }),
+    ...(isReacting('like', id) && { likeCount, reactions, viewerReaction }),
     ...(isReacting('repost', id) && { repostCount, viewerReposted }),
     // A URL with a new signature would restart a video.
     ...(withoutSignatures(media) === withoutSignatures(post.media) && { media }),

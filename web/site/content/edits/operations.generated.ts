@@ -70,14 +70,15 @@ export type PostStatesSubscription = {
       readonly replyCount: number;
       readonly repostCount: number;
       readonly likeCount: number;
-      readonly viewerLikes: boolean;
+      readonly reactions: ReadonlyArray<{ readonly emoji: string; readonly count: number }>;
+      readonly viewerReaction: string | null;
       readonly viewerReposted: boolean;
       readonly threadActivity: { readonly replyCount: number; readonly isLocked: boolean } | null;
     } | null;
   }>;
 };
 export const postStatesSubscription = (
-  "subscription($ids:[ID!]!){states:postStates(ids:$ids){id post{...PostContent replyCount repostCount likeCount viewerLikes viewerReposted threadActivity(onlyInChannels:true){replyCount isLocked}}}}" + postContentFragment + mediaFragment
+  "subscription($ids:[ID!]!){states:postStates(ids:$ids){id post{...PostContent replyCount repostCount likeCount reactions{emoji count}viewerReaction viewerReposted threadActivity(onlyInChannels:true){replyCount isLocked}}}}" + postContentFragment + mediaFragment
 ) as Operation<PostStatesSubscription, { readonly ids: ReadonlyArray<string> }>;
 
 export type EditPostMutation = {

@@ -1,6 +1,8 @@
-import { locale, t } from '../../../base/texts.ts';
+import { t } from '../../../base/texts.ts';
 import { Icon, type IconName } from '../../../ui/icon.tsx';
 import { Menu, type MenuItem } from '../../../ui/menu.tsx';
+import { heart } from '../reactions/like-state.ts';
+import { compactCount, ReactionPicker } from '../reactions/picker.tsx';
 import { react, type Reaction } from '../reactions/react.ts';
 import { postPath, type StoredPost } from '../../model/posts.ts';
 import { viewer } from '../../model/viewer.ts';
@@ -11,14 +13,14 @@ import type { Post } from '../../model/fragments.generated.ts';
 import { quoteRestrictionOf } from '../quotes/restriction.ts';
 import { managesChannelOf } from '../channels/membership.ts';
 
-const count = new Intl.NumberFormat(locale, { notation: 'compact' });
-
 /** Extra menu items supplied by the view that shows the post. */
 export type MoreItems = (() => readonly MenuItem[]) | undefined;
 
 export function PostActions({ post, more }: { readonly post: StoredPost; readonly more?: MoreItems }) {
-  const act = (reaction: Reaction) => () => (viewer.peek() ? react(reaction, post.id) : navigate('/join'));
+  const act = (reaction: Reaction, emoji?: string) => () => (viewer.peek() ? react(reaction, post.id, emoji) : navigate('/join'));
   const forbidden = post.viewerForbiddenInteractions;
+  const { viewerReaction } = post;
+  const mayLike = !forbidden.includes('LIKE');
   // The thread's page explains the lock, and knows if it has just been lifted.
   const reply = () => (post.threadActivity?.isLocked && !managesChannelOf(post) ? navigate(postPath(post)) : openComposer(post.id));
   const isRepostable = post.visibility !== 'FOLLOWERS' && !post.channel;
@@ -35,13 +37,17 @@ export function PostActions({ post, more }: { readonly post: StoredPost; readonl
       ) : (
         <Action icon="repost" label={t('posts.repost')} count={post.repostCount} onClick={isRepostable ? act('repost') : undefined} />
       )}
-      <Action
-        icon="heart"
-        label={t('posts.like')}
-        count={post.likeCount}
-        isOn={post.viewerLikes}
-        onClick={forbidden.includes('LIKE') && !post.viewerLikes ? undefined : act('like')}
-      />
+      <div class="post-likes">
+        <Action
+          icon="heart"
+          emoji={viewerReaction === heart ? null : viewerReaction}
+          label={t('posts.like')}
+          count={post.likeCount}
+          isOn={viewerReaction !== null}
+          onClick={mayLike || viewerReaction ? act('like') : undefined}
+        />
+        <ReactionPicker post={post} onPick={mayLike ? (emoji) => act('like', emoji)() : undefined} />
+      </div>
       <Action icon="bookmark" label={t('posts.bookmark')} isOn={post.viewerBookmarked} onClick={act('bookmark')} />
       <Menu label={t('common.more')} items={() => [...postMenuItems(post), ...(more ? more() : leaveThreadItems(post))]} />
     </div>
@@ -60,7 +66,7 @@ function RepostMenu({ post }: { readonly post: Post }) {
       items={items}
     >
       <Icon name="repost" />
-      {repostCount > 0 && <span aria-hidden="true">{count.format(repostCount)}</span>}
+      {repostCount > 0 && <span aria-hidden="true">{compactCount.format(repostCount)}</span>}
     </Menu>
   );
 }
@@ -72,24 +78,26 @@ function quoteItem(post: Post): MenuItem {
 
 interface ActionProps {
   readonly icon: IconName;
+  /** Takes the place of the icon. */
+  readonly emoji?: string | null;
   readonly label: string;
   readonly count?: number;
   readonly isOn?: boolean;
   readonly onClick: (() => void) | undefined;
 }
 
-function Action({ icon, label, count: number = 0, isOn, onClick }: ActionProps) {
+function Action({ icon, emoji, label, count = 0, isOn, onClick }: ActionProps) {
   return (
     <button
       type="button"
       class={`post-action ${icon}`}
-      aria-label={number > 0 ? `${label}, ${number}` : label}
+      aria-label={count > 0 ? `${label}, ${count}` : label}
       aria-pressed={isOn}
       disabled={!onClick}
       onClick={onClick}
     >
-      <Icon name={icon} filled={isOn === true} />
-      {number > 0 && <span aria-hidden="true">{count.format(number)}</span>}
+      {emoji ? <span class="icon">{emoji}</span> : <Icon name={icon} filled={isOn === true} />}
+      {count > 0 && <span aria-hidden="true">{compactCount.format(count)}</span>}
     </button>
   );
 }

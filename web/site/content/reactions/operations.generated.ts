@@ -15,22 +15,32 @@ export type RepostInput = { readonly commandId?: string | null; readonly id: str
 
 export type LikeMutation = {
   readonly result: {
-    readonly post: { readonly id: string; readonly likeCount: number; readonly viewerLikes: boolean } | null;
+    readonly post: {
+      readonly id: string;
+      readonly likeCount: number;
+      readonly reactions: ReadonlyArray<{ readonly emoji: string; readonly count: number }>;
+      readonly viewerReaction: string | null;
+    } | null;
     readonly userErrors: ReadonlyArray<UserError>;
   };
 };
 export const likeMutation = (
-  "mutation($input:LikeInput!){result:like(input:$input){post{id likeCount viewerLikes}userErrors{...UserError}}}" + userErrorFragment
+  "mutation($input:LikeInput!){result:like(input:$input){post{id likeCount reactions{emoji count}viewerReaction}userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<LikeMutation, { readonly input: LikeInput }>;
 
 export type UnlikeMutation = {
   readonly result: {
-    readonly post: { readonly id: string; readonly likeCount: number; readonly viewerLikes: boolean } | null;
+    readonly post: {
+      readonly id: string;
+      readonly likeCount: number;
+      readonly reactions: ReadonlyArray<{ readonly emoji: string; readonly count: number }>;
+      readonly viewerReaction: string | null;
+    } | null;
     readonly userErrors: ReadonlyArray<UserError>;
   };
 };
 export const unlikeMutation = (
-  "mutation($input:LikeInput!){result:unlike(input:$input){post{id likeCount viewerLikes}userErrors{...UserError}}}" + userErrorFragment
+  "mutation($input:LikeInput!){result:unlike(input:$input){post{id likeCount reactions{emoji count}viewerReaction}userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<UnlikeMutation, { readonly input: LikeInput }>;
 
 export type RepostMutation = {
@@ -75,8 +85,13 @@ export const removeBookmarkMutation = (
 
 export type LikedByQuery = { readonly parent: { readonly page: UserPage } | null };
 export const likedByQuery = (
-  "query($id:ID!$first:Int$after:String){parent:post(id:$id){page:likedBy(first:$first after:$after){...UserPage}}}" + userPageFragment + listedUserFragment + pageInfoFragment + userFragment + authorFragment
-) as Operation<LikedByQuery, { readonly id: string; readonly first?: number | null; readonly after?: string | null }>;
+  "query($id:ID!$emoji:String$first:Int$after:String){parent:post(id:$id){page:likedBy(emoji:$emoji first:$first after:$after){...UserPage}}}" + userPageFragment + listedUserFragment + pageInfoFragment + userFragment + authorFragment
+) as Operation<LikedByQuery, {
+  readonly id: string;
+  readonly emoji?: string | null;
+  readonly first?: number | null;
+  readonly after?: string | null;
+}>;
 
 export type RepostedByQuery = { readonly parent: { readonly page: UserPage } | null };
 export const repostedByQuery = (

@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'preact/hooks';
-import { t } from '../../../base/texts.ts';
+import { locale, t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { createPaged } from '../../model/pagination.ts';
 import { storeUser } from '../../model/users.ts';
@@ -7,6 +7,7 @@ import { PagedList } from '../../components/paged-list.tsx';
 import { UserRow } from '../../graph/relationships/user-row.tsx';
 import { QuoteCount } from '../quotes/count.tsx';
 import type { Post } from '../../model/fragments.generated.ts';
+import { heart } from './like-state.ts';
 import { repostedByQuery, likedByQuery } from './operations.generated.ts';
 import './reaction-links.css';
 
@@ -29,15 +30,39 @@ export function ReactionLinks({ post }: { readonly post: Post }) {
       <QuoteCount key={post.id} id={post.id} />
       {open && (
         <Dialog title={titles[open]} onClose={() => setOpen(undefined)}>
-          <ReactingUsers id={post.id} count={open} />
+          {open === 'likeCount' ? <Likers post={post} /> : <ReactingUsers id={post.id} count={open} emoji={null} />}
         </Dialog>
       )}
     </div>
   );
 }
 
-function ReactingUsers({ id, count }: { readonly id: string; readonly count: Count }) {
-  const list = useMemo(() => createPaged(queries[count], { id }, ({ node }) => storeUser(node)), [id, count]);
+function Likers({ post: { id, reactions } }: { readonly post: Post }) {
+  const [chosen, choose] = useState<string | null>(null);
+  return (
+    <>
+      {(reactions.some(({ emoji }) => emoji !== heart) || chosen) && (
+        <div class="reaction-filter" role="group" aria-label={t('reactions.title')}>
+          <button class="button small" type="button" aria-pressed={chosen === null} onClick={() => choose(null)}>
+            {t('reactions.all')}
+          </button>
+          {reactions.map(({ emoji, count }) => (
+            <button key={emoji} class="button small" type="button" aria-pressed={emoji === chosen} onClick={() => choose(emoji)}>
+              {emoji} {count.toLocaleString(locale)}
+            </button>
+          ))}
+        </div>
+      )}
+      <ReactingUsers key={chosen} id={id} count="likeCount" emoji={chosen} />
+    </>
+  );
+}
+
+function ReactingUsers({ id, count, emoji }: { readonly id: string; readonly count: Count; readonly emoji: string | null }) {
+  const list = useMemo(
+    () => createPaged(queries[count], { id, ...(emoji && { emoji }) }, ({ node }) => storeUser(node)),
+    [id, count, emoji],
+  );
   return (
     <PagedList
       label={titles[count]}

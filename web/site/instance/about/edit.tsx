@@ -1,5 +1,6 @@
-import { useId, useState } from 'preact/hooks';
+import { useId, useRef, useState } from 'preact/hooks';
 import { languageNames } from '../../../../src/i18n/text.ts';
+import { graphemesOf } from '../../../../src/text/graphemes.ts';
 import { ApiError, execute } from '../../../base/api.ts';
 import { language, t } from '../../../base/texts.ts';
 import { Form, type FormValues } from '../../../ui/form.tsx';
@@ -11,8 +12,8 @@ import { LinkPreviewsSetting } from './link-previews.tsx';
 import { ChannelCreatorsSetting } from './channel-creators.tsx';
 import { AppearanceFields } from './appearance-fields.tsx';
 import { Query } from '../../components/query.tsx';
-import { identity, postLength } from '../../../base/site.ts';
-import { describeSiteMutation, setPostLengthMutation, aboutQuery, type About } from './operations.generated.ts';
+import { identity, reactionEmojis, postLength } from '../../../base/site.ts';
+import { describeSiteMutation, setPostLengthMutation, setReactionEmojisMutation, aboutQuery, type About } from './operations.generated.ts';
 import { mutateOnce } from '../../model/mutate.ts';
 import { formLimits } from '../../../ui/form-limits.ts';
 import { NumberField } from '../../../ui/number-field.tsx';
@@ -35,9 +36,20 @@ function Editor({ about }: { readonly about: About }) {
   /** A version that another operator saved concurrently. It is shown below the form, which keeps its input. */
   const [newer, setNewer] = useState<About>();
   const [chosen, choose] = useState(about.version === 0 ? language : about.language);
-  const save = async ({ name = '', description = '', rules = '', contact = '', privacy = '', length }: FormValues) => {
+  const savedEmojis = useRef(about.reactionEmojis.join(' '));
+  const saveEmojis = async (text: string) => {
+    // An emoji keyboard inserts no spaces. A word stays whole, so that the error can name it.
+    const emojis = text
+      .split(/[\s,]+/)
+      .flatMap((part) => (/\p{L}/u.test(part) ? part : Array.from(graphemesOf(part), ({ segment }) => segment)));
+    if (text === savedEmojis.current) return;
+    reactionEmojis.value = (await mutateOnce(setReactionEmojisMutation, { emojis })).about.reactionEmojis;
+    savedEmojis.current = text;
+  };
+  const save = async ({ name = '', description = '', rules = '', contact = '', privacy = '', emojis = '', length }: FormValues) => {
     if (Number(length) !== about.postLength) await mutateOnce(setPostLengthMutation, { length: Number(length) });
     postLength.value = Number(length);
+    await saveEmojis(emojis);
     // Strip the numbers and bullets of pasted lists.
     const lines = rules.split('\n').map((line) => line.replace(/^\s*(?:\d+[.)]|[-*•])\s+/, ''));
     const input = { name, description, contact, privacy, language: chosen, rules: lines, version: (newer ?? about).version };
@@ -93,6 +105,7 @@ function Editor({ about }: { readonly about: About }) {
           defaultValue={about.privacy}
         />
         <NumberField name="length" label={t('about.postLength')} max={formLimits.postLengthSettingMax} defaultValue={about.postLength} />
+        <Field name="emojis" label={t('reactions.title')} hint={t('reactions.settingHint')} defaultValue={about.reactionEmojis.join(' ')} />
         <label class="field">
           <span>{t('about.defaultLanguage')}</span>
           <select class="input" name="language" value={chosen} onChange={(event) => choose(event.currentTarget.value)}>

@@ -27,8 +27,9 @@ export type About = {
   readonly joining: Joining;
   readonly erasedWithinDays: number | null;
   readonly postLength: number;
+  readonly reactionEmojis: ReadonlyArray<string>;
 };
-export const aboutFragment = "fragment About on About{name description rules contact privacy language version joining erasedWithinDays postLength}";
+export const aboutFragment = "fragment About on About{name description rules contact privacy language version joining erasedWithinDays postLength reactionEmojis}";
 
 export type AboutQuery = { readonly about: About; readonly viewerRole: Role | null };
 export const aboutQuery = (
@@ -46,3 +47,13 @@ export type SetPostLengthMutation = { readonly result: { readonly userErrors: Re
 export const setPostLengthMutation = (
   "mutation($length:Int!){result:setPostLength(length:$length){userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<SetPostLengthMutation, { readonly length: number }>;
+
+export type SetReactionEmojisMutation = {
+  readonly result: {
+    readonly about: { readonly reactionEmojis: ReadonlyArray<string> };
+    readonly userErrors: ReadonlyArray<UserError>;
+  };
+};
+export const setReactionEmojisMutation = (
+  "mutation($emojis:[String!]!){result:setReactionEmojis(emojis:$emojis){about{reactionEmojis}userErrors{...UserError}}}" + userErrorFragment
+) as Operation<SetReactionEmojisMutation, { readonly emojis: ReadonlyArray<string> }>;
