@@ -38,7 +38,11 @@ export function feedValues(sources: readonly string[]): Values {
   };
 }
 
-const usualValues: Values = { 'revertPreview.manager': ['ada', 'ben'], 'revertPreview.since': [new Date(0).toISOString()] };
+const usualValues: Values = {
+  'likedBy.emoji': ['❤️'],
+  'revertPreview.manager': ['ada', 'ben'],
+  'revertPreview.since': [new Date(0).toISOString()],
+};
 
 const schema = buildSchema(readSchemaText());
 

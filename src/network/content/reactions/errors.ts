@@ -1,8 +1,10 @@
 import { limits } from '../../../config/limits.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
+import { reactionEmojis } from './setting.ts';
 
 export const reactionErrors = {
-  'emoji-not-allowed': 'This site does not offer that emoji. The message lists those that it offers, and so does `About.reactionEmojis`.',
-  'invalid-emoji': 'An entry of the list is not exactly one Unicode emoji. The message names it.',
+  // The use cases fill in the site's own list, and the entry that is invalid.
+  'emoji-not-allowed': serverMessage('error.emojiNotAllowed', { emojis: reactionEmojis.empty.value.join(' ') }),
+  'invalid-emoji': serverMessage('error.invalidEmoji', { text: '…' }),
   'too-many-emojis': serverMessage('error.tooManyEmojis', { max: limits.reactionEmojisMax }),
 };
