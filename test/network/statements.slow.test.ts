@@ -73,7 +73,7 @@ test('a like of a cached post needs no statement for its checks or its response'
   const { id } = (await openHome(readers[0]!)).page.edges[0].node;
   const statements = await statementsOf(async (reader, round) => {
     const { result } = await send(likeMutation, { input: { id } }, reader);
-    expect(result.post).toEqual({ id, likeCount: round + 1, viewerLikes: true });
+    expect(result.post).toEqual({ id, likeCount: round + 1, reactions: [{ emoji: '❤️', count: round + 1 }], viewerReaction: '❤️' });
   });
   const writes = ['add likes', 'add notifications', 'add uncounted', 'refresh popular posts'].map((name) => `network ${name}`);
   expect(statements).toEqual([...transaction(...writes), ...otherProjections].toSorted());
