@@ -19,13 +19,13 @@ export function siteResolver<Row, Args, Context extends SiteContext, Result>(
 }
 
 /** For a field that needs the request only for some rows, such as those with a poll. `otherwise` resolves it for all others. */
-export function resolveIf<Row, Args, Context, Result>(
+export function resolveIf<Row, Args, Context extends SiteContext, Result>(
   needsRequest: (row: Row) => unknown,
   resolve: (row: Row, args: Args, context: Context) => Result,
-  otherwise: (row: Row) => NoInfer<Result>,
+  otherwise: (row: Row, site: NoInfer<Pick<Context, 'services'>>) => NoInfer<Result>,
 ): (row: Row, args: Args, context: Context) => Result {
-  const either = (row: Row, args: Args, context: Context) => (needsRequest(row) ? resolve(row, args, context) : otherwise(row));
-  declared.set(either, (row) => (needsRequest(row) ? perRequest : otherwise(row)));
+  const either = (row: Row, args: Args, context: Context) => (needsRequest(row) ? resolve(row, args, context) : otherwise(row, context));
+  declared.set(either, (row, _, site) => (needsRequest(row) ? perRequest : otherwise(row, site as Context)));
   return either;
 }
 

@@ -1,5 +1,6 @@
 import { noSiblings } from '../../gateway/siblings.ts';
 import { eventsAffecting } from '../../network/events.ts';
+import { reactionEmojis } from '../../network/content/reactions/setting.ts';
 import { PostStateWatchers } from '../../network/feeds/post-states/watchers.ts';
 import { markReadByReaction } from '../../network/feeds/channel-activity/mark-read.ts';
 import { ChannelWatchers } from '../../network/feeds/channel-activity/watchers.ts';
@@ -92,6 +93,7 @@ function startTimelineServices({ engine, ports, config, stack }: Wiring, { setti
     followers: [settings],
   });
   stack.push('timelines', close);
+  settings.onChange(reactionEmojis, () => timelinePages.discardCache());
   // Initialize the series to 0, because a Prometheus rate would otherwise miss the first increment.
   for (const field of ['homeTimeline', 'userTimeline', 'publicTimeline', 'hashtagTimeline', 'throughput']) {
     metrics.pushes.inc({ field }, 0);

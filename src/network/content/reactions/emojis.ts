@@ -48,10 +48,13 @@ export function describeOfferedEmojis({ services }: Context): ServerMessage {
   return serverMessage('error.emojiNotAllowed', { emojis: services.settings.current(reactionEmojis).join(' ') });
 }
 
-/** The most frequent emoji comes first, and ties have the order of `offered`. The heart gets the likes that no other emoji has. */
-export function countReactions({ likeCount, emojiCounts }: PostCounts, offered: readonly string[] = []): ReactionCount[] {
+/**
+ * The most frequent emoji comes first, and ties have the order of the site's list. The heart gets the likes that no other emoji has.
+ * A post's rendered JSON can contain the result, because a gateway discards its cached posts when the list changes.
+ */
+export function countReactions({ likeCount, emojiCounts }: PostCounts, { services }: Pick<Context, 'services'>): ReactionCount[] {
   const reactions = [{ emoji: heart, count: likeCount }];
-  for (const emoji of offered) {
+  for (const emoji of services.settings.current(reactionEmojis)) {
     const count = emojiCounts?.[emoji];
     if (count === undefined) continue;
     reactions.push({ emoji, count });

@@ -64,6 +64,11 @@ export class TimelinePages implements Hydration {
     this.#checkpoint = new SharedRead(() => findCheckpoint(ports.database, live));
   }
 
+  /** Call it when something that cached posts are rendered with has changed. */
+  discardCache(): void {
+    this.#updater.cache = undefined;
+  }
+
   async home(viewer: UserId, filter: HomeFilter, range: PageRange, counts: Counts): Promise<Connection<PostRow>> {
     const { readModel, log } = this.#ports;
     const found = await this.#fromMemory(range, counts, {

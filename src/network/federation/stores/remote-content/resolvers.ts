@@ -1,6 +1,5 @@
 import { resolveIf } from '../../../../gateway/graphql/site-resolver.ts';
 import { countReactions } from '../../../content/reactions/emojis.ts';
-import { reactionEmojis } from '../../../content/reactions/setting.ts';
 import type { PostRow } from '../../../model/rows/post-row.ts';
 import type { Context } from '../../../model/context.ts';
 import type { Resolvers } from '../../../model/graphql/resolvers.ts';
@@ -41,12 +40,10 @@ export const resolvers = {
   },
   Post: {
     likeCount: count('likeCount', shownPostCounts),
-    // The site's list can change while a post stays the same, so only a post with nothing but hearts is rendered in advance.
     reactions: resolveIf(
-      (post: PostRow) => post.emojiCounts ?? post.remote,
-      (post, _: object, context: Context) =>
-        when(shownPostCounts(context, post), (counts) => countReactions(counts, context.services.settings.current(reactionEmojis))),
-      (post) => countReactions(post),
+      (post: PostRow) => post.remote,
+      (post, _: object, context: Context) => when(shownPostCounts(context, post), (counts) => countReactions(counts, context)),
+      countReactions,
     ),
     repostCount: count('repostCount', shownPostCounts),
     replyCount: count('replyCount', shownPostCounts),
