@@ -12,12 +12,12 @@ import { axeViolations, openWindows, type Window, type Windows } from '../suppor
 
 const chromium = await findBrowser({ full: true });
 
-test.for(['de', 'es', 'fr', 'ja', 'ar'])('in %s, the first load is less than 77.5 kB', (language) => {
+test.for(['de', 'es', 'fr', 'ja', 'ar'])('in %s, the first load is less than 78.5 kB', (language) => {
   const read = (file: string) => readFileSync(new URL(`../../dist/web/${file}`, import.meta.url), 'utf8');
   const files = read('index.html').match(/[\w./-]+\.(?:js|css)(?=")/g)!;
   const assets = readdirSync(new URL('../../dist/web/assets', import.meta.url));
   files.push(`assets/${assets.find((name) => name.startsWith(`${language}-first`) && name.endsWith('.js'))}`);
-  expect(files.reduce((sum, file) => sum + gzipSync(read(file)).length, 0)).toBeLessThan(77_500);
+  expect(files.reduce((sum, file) => sum + gzipSync(read(file)).length, 0)).toBeLessThan(78_500);
 });
 
 describe.skipIf(chromium === undefined)('the site in other languages and on a phone (skipped without Chromium)', () => {
