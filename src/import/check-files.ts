@@ -1,4 +1,5 @@
 import { hash } from 'node:crypto';
+import { lengthOf } from './import-posts.ts';
 import { limits } from '../config/limits.ts';
 import { isPublicOrUnlisted } from '../network/content/posts/details.ts';
 import { createReadContext, type ReadContext } from './archive/reading.ts';
@@ -64,7 +65,7 @@ export interface CheckedFiles {
   readonly userIndex: UserIndex;
   readonly posts: PostsFile | undefined;
   readonly postCount: number;
-  /** The length of the longest text, which limits how many posts fit into a message. */
+  /** The length of the longest post with its alt texts, which limits how many posts fit into a message. */
   readonly longestText?: number;
   readonly hasImages: boolean;
   readonly reactions: ReactionsFile | undefined;
@@ -233,7 +234,7 @@ async function checkPosts(
     for (const post of batch) {
       if (post.id !== undefined) ids.add(post.id);
       checkOrder(post);
-      longestText = Math.max(longestText, post.text.length);
+      longestText = Math.max(longestText, lengthOf(post));
       media.images += post.images?.length ?? 0;
       media.others += post.otherMedia ?? 0;
       if (!areAuthored) continue;

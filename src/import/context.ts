@@ -18,6 +18,8 @@ export interface ImportContext extends Sender {
   readonly areReadersUndecided?: boolean;
   /** The site's post length. Without it, the default applies. */
   readonly postLength?: number;
+  /** The most files in a post on this site. Without it, the default applies. */
+  readonly mediaPerPost?: number;
   readonly throttle?: Throttle;
   /** Waits until the read models have caught up with all sent commands. Undefined on a node without a database. */
   readonly readModels?: (() => Promise<Queryable>) | undefined;

@@ -95,6 +95,7 @@ export async function importNetwork(request: ImportRequest, context: ImportConte
     signal,
     isClosedSite: context.isClosedSite,
     postLength: context.postLength,
+    mediaPerPost: context.mediaPerPost,
     count(rows) {
       checked += rows;
       reportChecked();

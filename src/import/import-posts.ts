@@ -48,7 +48,8 @@ export function postsPhase(file: PostsFile, posts: AsyncIterable<readonly Linked
   };
 }
 
-function lengthOf({ text, details, images = [] }: Partial<Pick<LinkedPost, 'text' | 'details' | 'images'>>): number {
+/** The characters of a post's text, content warning and alt texts. */
+export function lengthOf({ text, details, images = [] }: Partial<Pick<LinkedPost, 'text' | 'details' | 'images'>>): number {
   return [text, details?.contentWarning, ...images.map(({ description }) => description)].reduce(
     (sum, each) => sum + (each?.length ?? 0),
     0,

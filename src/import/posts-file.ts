@@ -69,6 +69,8 @@ interface TextFile {
   readonly writer: FileUser | undefined;
   /** The site's post length, if it is known. Longer texts are skipped. */
   readonly postLength?: number | undefined;
+  /** The most files in a post on this site, if it is known. */
+  readonly mediaPerPost?: number | undefined;
 }
 
 export interface PostLines extends TextFile {
@@ -315,7 +317,7 @@ function parsePost(row: Row, file: PostsTable): PostRow | string {
   if (details?.visibility === 'followers' && !hasAuthors(file))
     return 'this is a followers-only post, but the file names no author: pass --author HANDLE';
   const cell = row[file.text]?.trim() ?? '';
-  const media = file.images && parseImages(row, file.images);
+  const media = file.images && parseImages(row, file.images, file.mediaPerPost);
   if (typeof media === 'string') return media;
   const imagesOnly = cell === '' || isMissingText(cell) ? media?.images : undefined;
   if (!imagesOnly && cell === '' && media?.otherMedia)

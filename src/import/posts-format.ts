@@ -55,7 +55,7 @@ export async function openPosts(
     );
   if (options.followersOnly)
     throw new ImportFileError(path, undefined, 'is not an archive: instead of --followers-only, use a table with a "visibility" column');
-  const file = { ...(await openTexts(path, format, known)), writer, postLength: reading.postLength };
+  const file = { ...(await openTexts(path, format, known)), writer, postLength: reading.postLength, mediaPerPost: reading.mediaPerPost };
   if (writer !== undefined && file.format === 'table' && file.author !== undefined)
     throw new ImportFileError(path, undefined, 'already has an author column: omit --author, or remove that column');
   const suggested = file.format === 'table' ? suggestDateColumn(file.layout) : undefined;

@@ -12,6 +12,8 @@ export interface CheckContext {
   readonly isClosedSite?: boolean | undefined;
   /** The site's post length. Without it, the default applies. */
   readonly postLength?: number | undefined;
+  /** The most files in a post on this site. Without it, the default applies. */
+  readonly mediaPerPost?: number | undefined;
   /** Skips a post of an archive that has an unclear field, instead of stopping. A member has no options that could explain it. */
   readonly skipsUnclear?: boolean;
   readonly signal: AbortSignal;

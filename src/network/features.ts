@@ -8,6 +8,7 @@ export { continuousBackupFeature } from './instance/continuous-backup/feature.ts
 export { healthFeature } from './instance/health/feature.ts';
 export { mailFeature } from './instance/mail/feature.ts';
 export { mediaFeature } from './instance/media/feature.ts';
+export { mediaPerPostFeature } from './instance/media-per-post/feature.ts';
 export { membersOnlyFeature } from './instance/members-only/feature.ts';
 export { newSiteFeature } from './instance/new-site/feature.ts';
 export { outboundFeature } from './instance/outbound/feature.ts';

@@ -8,6 +8,8 @@ import { channelCases } from './features/channel-cases.ts';
 import { channelPage } from './features/channel-page.ts';
 import { channels } from './features/channels.ts';
 import { channelSearch } from './features/channel-search.ts';
+import { manyImages } from './features/many-images.ts';
+import { timelineReplies } from './features/timeline-replies.ts';
 import { edits } from './features/edits.ts';
 import { filters } from './features/filters.ts';
 import { followOptionsAndQuotes } from './features/follow-options-quotes.ts';
@@ -57,6 +59,8 @@ const suites = {
   'scheduled posts on a phone': scheduledPosts,
   'follow options and quote policies on a phone': followOptionsAndQuotes,
   'private notes on a phone': privateNotes,
+  'more than four images, on a phone': manyImages,
+  'timelines without replies, on a phone': timelineReplies,
   'unsaved changes': unsavedChanges,
   'the reader’s place and focus': reading,
   'the order of replies, on a phone': replyOrder,

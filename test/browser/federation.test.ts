@@ -171,7 +171,8 @@ describe.skipIf((await findBrowser()) === undefined)('federation on a phone (ski
     await check('thread', '.focal .remote-note');
     expect(await window.locator('.focal .post-text').textContent()).toContain('<i>text</i>');
     expect(await window.locator('.remote-note a').getAttribute('href')).toBe(note['id']);
-    await window.locator('.gallery .loaded').nth(4).waitFor();
+    await window.locator('.gallery .loaded').nth(3).waitFor();
+    await window.locator('.gallery-more').waitFor();
     expect(await window.locator('.focal .post-text img').getAttribute('alt')).toBe(':owl:');
     await window.getByRole('link', { name: '@stranger' }).click();
     await check('unknown', '.empty a[href*=search]');

@@ -69,6 +69,7 @@ const otherSystemEvents: readonly [stream: string, event: DomainEvent][] = [
   ['handle-changes', { type: 'HandleChangesSet', allowed: false }],
   ['default-channels', { type: 'DefaultChannelsSet', channelIds: [] }],
   [postLength.stream, { type: 'PostLengthSet', length: 2_000 }],
+  ['media-per-post', { type: 'MediaPerPostSet', count: 10 }],
   [channelCreators.stream, { type: 'ChannelCreatorsSet', creators: 'EVERYONE' }],
 ];
 

@@ -52,7 +52,7 @@ test('no journey is in a suite that needs more than Node, where npm test would i
 
 test('every feature has a journey, in a file whose path names the feature', () => {
   /** Features that are a step of another feature's journey. */
-  const partOf: Readonly<Record<string, string>> = { outbound: 'rewinds' };
+  const partOf: Readonly<Record<string, string>> = { outbound: 'rewinds', 'media-per-post': 'post-length' };
   const journeys = listTestFiles().filter(({ hasJourney }) => hasJourney);
   // The parts of federation count as one feature.
   const features = sourceFiles('src/network').flatMap(

@@ -16,6 +16,8 @@ export const isSmallCommunity = signal(metaContent('name="small-community"') !==
 export const postLength = signal(Number(metaContent('name="post-length"') ?? 500));
 /** The emoji that a like can have, starting with the heart. */
 export const reactionEmojis = signal<readonly string[]>(metaContent('name="reaction-emojis"')?.split(' ') ?? []);
+/** The most files in a post. */
+export const mediaPerPost = signal(Number(metaContent('name="media-per-post"') ?? 4));
 /** The logo, which may be wide. Null if the site has none of its own. */
 export const logoUrl = signal(imageUrl('logo'));
 /** Null if the site has no cover picture. */

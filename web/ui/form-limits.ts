@@ -9,6 +9,7 @@ export const formLimits = {
   invitationDaysMax: 365,
   invitationUsesMax: 2_000,
   listTitleLengthMax: 100,
+  mediaPerPostSettingMax: 20,
   memberInvitationDaysMax: 30,
   memberInvitationUsesMax: 10,
   moderationWordsGraphemesMax: 1_000,

@@ -9,6 +9,7 @@ export const staffStories: Readonly<Record<string, Story>> = {
       await client.mutate('root', 'setChannelCreators', { creators: isOn ? 'STAFF' : 'EVERYONE' });
       await client.mutate('root', 'setPostLength', { length: isOn ? 1_000 : 500 });
       await client.mutate('root', 'setReactionEmojis', { emojis: isOn ? ['🐦'] : ['👍', '😂', '🎉', '😮', '😢'] });
+      await client.mutate('root', 'setMediaPerPost', { count: isOn ? 10 : 4 });
       await client.mutate('root', 'setAccentColor', { color: isOn ? '#336699' : null });
       await client.mutate('root', 'setSmallCommunity', { on: isOn });
       await client.mutate('root', 'setHandleChanges', { allowed: !isOn });

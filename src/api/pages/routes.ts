@@ -19,6 +19,7 @@ import { postPage } from './post.ts';
 import { profilePage } from './profile.ts';
 import { readPrivacyFacts } from '../../network/instance/about/privacy-facts.ts';
 import { reactionEmojis } from '../../network/content/reactions/setting.ts';
+import { mediaPerPost } from '../../network/instance/media-per-post/setting.ts';
 import { postLength } from '../../network/content/post-length/setting.ts';
 import { smallCommunity } from '../../network/instance/small-community/setting.ts';
 import { checkRenamed, locationOf, type Renamed } from './renamed.ts';
@@ -207,6 +208,7 @@ export async function addSiteRoutes(
           ...appearance,
           postLength: services.settings.current(postLength),
           reactionEmojis: services.settings.current(reactionEmojis),
+          mediaPerPost: services.settings.current(mediaPerPost),
           isSmallCommunity: services.settings.current(smallCommunity),
         },
         membersOnly.isOn || (!backendOnly && isClosed(request)),

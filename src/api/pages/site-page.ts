@@ -47,7 +47,12 @@ export function createSitePage(
   content: PageContent,
   publicUrl: string,
   site: About &
-    Appearance & { readonly postLength: number; readonly reactionEmojis: readonly string[]; readonly isSmallCommunity: boolean },
+    Appearance & {
+      readonly postLength: number;
+      readonly mediaPerPost: number;
+      readonly reactionEmojis: readonly string[];
+      readonly isSmallCommunity: boolean;
+    },
   isMembersOnly: boolean,
 ) => string {
   const title = /<title>[^<]*<\/title>/;
@@ -62,6 +67,7 @@ export function createSitePage(
     const noscript = html`<noscript><main class="plain">${content.body}${renderFooter(site)}</main></noscript>`.markup;
     const postLength = html`<meta name="post-length" content="${site.postLength}" />`.markup;
     const emojis = html`<meta name="reaction-emojis" content="${site.reactionEmojis.join(' ')}" />`.markup;
+    const mediaPerPost = html`<meta name="media-per-post" content="${site.mediaPerPost}" />`.markup;
     const community = site.isSmallCommunity ? '<meta name="small-community" content="true" />' : '';
     const image = content.image ?? previewImageOf(site, publicUrl);
     return applyAppearance(index, site)
@@ -69,7 +75,8 @@ export function createSitePage(
       .replace(title, () => renderHead(content, image, site).markup)
       .replace(
         '<head>',
-        (head) => head + base + mode + federation + push + postLength + emojis + community + (isMembersOnly ? membersOnlyTags : ''),
+        (head) =>
+          head + base + mode + federation + push + postLength + mediaPerPost + emojis + community + (isMembersOnly ? membersOnlyTags : ''),
       )
       .replace('<body>', (body) => body + noscript);
   };

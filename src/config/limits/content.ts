@@ -264,8 +264,14 @@ export const contentLimits = {
   transcodeSilentMs: 30_000,
 
   // ---- Images
-  /** Images, videos and audio files per post. */
+  /** Images, videos and audio files per post, unless the site sets another number with `setMediaPerPost`. */
   mediaPerPostMax: 4,
+  /** The highest number that a site can set. Other Starling servers accept no more from a post (`remoteAttachmentsMax`). */
+  mediaPerPostSettingMax: 20,
+  /** Images, videos and audio files per direct message. */
+  mediaPerMessageMax: 4,
+  /** Size of a post's alt texts and other file details as JSON, which keeps the post within a commit. Only escaped characters can reach it. */
+  mediaJsonBytesMax: 192 * 1024,
   /** Graphemes in alt text. */
   mediaDescriptionGraphemesMax: 1_500,
   /** Size of alt text in UTF-8. */

@@ -93,6 +93,14 @@ export const aboutTexts = {
     ja: '投稿の最大文字数',
     ar: 'الحد الأقصى لعدد أحرف المنشور',
   },
+  'about.mediaPerPost': {
+    en: 'Maximum images and other files in a post',
+    de: 'Maximale Zahl der Bilder und anderen Dateien eines Beitrags',
+    es: 'Máximo de imágenes y otros archivos por publicación',
+    fr: 'Nombre maximal d’images et d’autres fichiers par publication',
+    ja: '投稿に添付できる画像などのファイルの最大数',
+    ar: 'الحد الأقصى لعدد الصور والملفات الأخرى في المنشور',
+  },
   'about.defaultLanguage': {
     en: 'Default language',
     de: 'Standardsprache',

@@ -34,7 +34,7 @@ const noPosts = 'has no posts: a Twitter/X archive has them in data/tweets.js, a
 export async function openArchive(path: string, options: ArchiveOptions, reading: ReadContext): Promise<PostsArchive | undefined> {
   const root = await openFolder(path, reading.signal);
   const archives = root ? await readFolder(root, options, reading) : await readFile(path, options, reading);
-  return archives && mergeArchives(path, archives, options, reading.postLength);
+  return archives && mergeArchives(path, archives, options, reading);
 }
 
 async function readFolder(root: Folder, options: ArchiveOptions, reading: ReadContext): Promise<OwnedArchive[]> {

@@ -70,9 +70,19 @@ interface Attachment {
 }
 
 export function toPostImages(attachments: readonly Attachment[]): PostImages {
-  const images = attachments.flatMap((each) => (each.name ? { name: each.name, ...toCaption(each) } : [])).slice(0, limits.mediaPerPostMax);
+  const images = attachments
+    .flatMap((each) => (each.name ? { name: each.name, ...toCaption(each) } : []))
+    .slice(0, limits.mediaPerPostSettingMax);
   const otherMedia = attachments.length - images.length;
   return { ...(images.length > 0 && { images }), ...(otherMedia > 0 && { otherMedia }) };
+}
+
+/** The images beyond the site's limit are reported with the other attachments that cannot be imported. */
+export function withinMediaLimit(post: ArchivedPost, countMax: number = limits.mediaPerPostMax): ArchivedPost {
+  const { images = [], otherMedia = 0 } = post;
+  return images.length > countMax
+    ? { ...post, images: images.slice(0, countMax), otherMedia: otherMedia + images.length - countMax }
+    : post;
 }
 
 /** Truncates the alt text, because other networks allow longer ones. */

@@ -8,7 +8,8 @@ import { hasValidWarning } from '../post-details.ts';
 import type { ArchivePost, PostsArchive } from '../posts-file.ts';
 import { ImportFileError } from '../text/import-file-error.ts';
 import { type FileUser, handleOf, quote } from '../users.ts';
-import { type Archive, type ArchivedPost, asFollowersOnly, skipReasons } from './archived-post.ts';
+import { type Archive, type ArchivedPost, asFollowersOnly, skipReasons, withinMediaLimit } from './archived-post.ts';
+import type { CheckContext } from '../user-index.ts';
 import { unknownServer } from '../people/origin.ts';
 import { compareIds } from '../links.ts';
 import { indexByUsername, type Site } from '../people/site-id.ts';
@@ -38,7 +39,7 @@ export async function mergeArchives(
   path: string,
   archives: readonly OwnedArchive[],
   { followersOnly = false, wasPublic = false }: AudienceOptions,
-  postLength?: number,
+  { postLength, mediaPerPost }: Pick<CheckContext, 'postLength' | 'mediaPerPost'> = {},
 ): Promise<PostsArchive> {
   // Statuses by many authors are treated as seed data, like a table, and not as personal history.
   const isHistory = archives.length === 1 || archives.every(({ network }) => network !== 'api');
@@ -54,7 +55,7 @@ export async function mergeArchives(
       if (original.id !== '' && sources.get(original.id)!.post !== original) continue;
       const isPresumedPrivate = original.lacksAudience === true && !wasPublic && !followersOnly;
       const narrowed = followersOnly || isPresumedPrivate ? asFollowersOnly(original) : original;
-      const { lost = [], ...linked } = withCheckedLinks(narrowed, archive, sources);
+      const { lost = [], ...linked } = withCheckedLinks(withinMediaLimit(narrowed, mediaPerPost), archive, sources);
       const { details, images, ...rest } = linked;
       // Users who move between Starling servers keep their handles, so their mentions stay local. Followers-only posts are excluded,
       // because a mention grants access to them.

@@ -45,12 +45,12 @@ async function namesExistingFile(path: string, layout: Layout, column: number): 
 }
 
 /** Returns the images in a row, or an error message. */
-export function parseImages(row: Row, columns: ImageColumns): PostImages | string {
+export function parseImages(row: Row, columns: ImageColumns, countMax: number = limits.mediaPerPostMax): PostImages | string {
   const names = namesIn(row[columns.names]);
   if (names.length === 0) return {};
   const count = columns.hasFiles ? names.filter(isImageName).length : 0;
   if (count === 0) return { otherMedia: names.length };
-  if (count > limits.mediaPerPostMax) return `${count} images: a post can have at most ${limits.mediaPerPostMax}`;
+  if (count > countMax) return `${count} images: a post can have at most ${countMax}`;
   const cell = row[columns.descriptions] ?? '';
   const descriptions = isMissing(cell) ? [] : names.length === 1 ? [cell] : cell.split('|');
   if (descriptions.length > names.length)

@@ -65,6 +65,7 @@ export async function importUpload(
     count: () => undefined,
     remoteAccounts,
     isClosedSite: input.isClosedSite,
+    mediaPerPost: input.mediaPerPost,
     skipsUnclear: true,
   });
   const skipped: ImportReport['skipped'] = {};

@@ -22,6 +22,7 @@ import { runReader } from './reader.ts';
 import { findUndoneAccounts } from './undone-accounts.ts';
 import { normalizeAddress } from '../../text/addresses.ts';
 import { importAccountList } from '../../network/federation/activities/list-import/service.ts';
+import { mediaPerPost } from '../../network/instance/media-per-post/setting.ts';
 import { isClosedSite } from '../../network/instance/members-only/setting.ts';
 import { isSiteFederating } from '../../network/instance/members-only/federating.ts';
 import { keyOf } from '../../network/model/rows/user-row.ts';
@@ -46,6 +47,7 @@ export async function importAsMember(
     namespace: ports.log.namespace,
     federates: isSiteFederating(context.services),
     isClosedSite: isClosedSite(context.services),
+    mediaPerPost: context.services.settings.current(mediaPerPost),
     hasMediaStore: config.media !== undefined,
   };
   const throttle = await watchThrottle(ports);

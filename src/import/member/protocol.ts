@@ -24,6 +24,7 @@ export interface ReaderInput extends ImportOptions {
   readonly namespace: string;
   readonly federates: boolean;
   readonly isClosedSite: boolean;
+  readonly mediaPerPost: number;
   readonly hasMediaStore: boolean;
 }
 

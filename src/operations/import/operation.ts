@@ -28,6 +28,7 @@ import { throttledCommands } from '../../import/sending/throttled-commands.ts';
 import { withReport } from './report-file.ts';
 import { parseUrl } from '../../text/parse-url.ts';
 import { areReadersUndecided, readIsClosedSite } from '../../network/instance/members-only/setting.ts';
+import { mediaPerPost } from '../../network/instance/media-per-post/setting.ts';
 import { postLength } from '../../network/content/post-length/setting.ts';
 import type { ControlRequest } from '../control/protocol.ts';
 import { asOperator } from '../admin/as-operator.ts';
@@ -112,6 +113,7 @@ export const importOperation = defineOperation('import', parameters, async (node
       isClosedSite: await readIsClosedSite(node),
       areReadersUndecided: await areReadersUndecided(node.log),
       postLength: (await postLength.read(node.log)).value,
+      mediaPerPost: (await mediaPerPost.read(node.log)).value,
     };
     const summary = await withReport(report, (writeReport) =>
       importNetwork(request, { ...ports, openUploader: open, writeReport, ...context }),

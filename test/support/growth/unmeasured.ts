@@ -4,7 +4,7 @@ const v1 = (...paths: string[]) => paths.map((path) => `/api/v1/${path}`);
 /** The operations that have no probe, and why they need none. */
 export const unmeasured: ReadonlyMap<string, string> = new Map([
   ...because('limits.editsMax', 'Post.edits', ...v1('statuses/:id/history')),
-  ...because('limits.mediaPerPostMax', 'PostVersion.removedMediaCount'),
+  ...because('limits.mediaPerPostSettingMax', 'PostVersion.removedMediaCount'),
   ...because('limits.announcementsMax', ...v1('announcements')),
   ...because('limits.listImportAccountsMax', ...['pending', 'imported', 'failed'].map((state) => `AccountListImport.${state}Count`)),
   ...because('limits.pinsMax', 'User.pinnedPosts'),

@@ -49,7 +49,7 @@ test('actors reject unsupported or unknown post details instead of dropping them
     { colour: 'red' },
     { media: [] },
     { media: [{ ...image, id: '..' }] },
-    { media: Array.from({ length: 5 }, () => image) },
+    { media: Array.from({ length: 21 }, () => image) },
   ];
   expect([...supported, ...unsupported, ...invalid].filter(parse)).toEqual(supported);
 });

@@ -80,7 +80,7 @@ function instanceV1(site: SiteInfo, contact: Account | null, servers: readonly s
   };
 }
 
-function commonFields({ about, root, version, isMembersOnly, hasAllowList, pushKey, uploadLimits, postLength }: SiteInfo) {
+function commonFields({ about, root, version, isMembersOnly, hasAllowList, pushKey, uploadLimits, postLength, mediaPerPost }: SiteInfo) {
   const pages = { about: `${root}/about`, privacy_policy: `${root}/privacy`, status: null, terms_of_service: null };
   return {
     title: about.name,
@@ -94,7 +94,7 @@ function commonFields({ about, root, version, isMembersOnly, hasAllowList, pushK
       timelines_access: timelinesAccess(isMembersOnly ? 'authenticated' : 'public'),
       media_attachments: toMediaLimits(uploadLimits),
       limited_federation: hasAllowList,
-      statuses: { max_characters: postLength, max_media_attachments: limits.mediaPerPostMax, characters_reserved_per_url: linkLengthMax },
+      statuses: { max_characters: postLength, max_media_attachments: mediaPerPost, characters_reserved_per_url: linkLengthMax },
       ...capabilities,
     },
   };

@@ -5,6 +5,7 @@ import type { Context } from '../../../network/model/context.ts';
 import { getSiteCounts } from '../../../network/monitoring/statistics/site-counts.ts';
 import { readVersion } from '../../../platform/version.ts';
 import { getUploadLimits } from '../../../network/instance/media/service/upload-limits.ts';
+import { mediaPerPost } from '../../../network/instance/media-per-post/setting.ts';
 import { postLength } from '../../../network/content/post-length/setting.ts';
 
 export type SiteInfo = Awaited<ReturnType<typeof readSiteInfo>>;
@@ -29,6 +30,7 @@ export async function readSiteInfo(context: Context) {
     iconUrl,
     thumbnailUrl: coverUrl ?? iconUrl ?? `${clientInfo.publicUrl}/preview.png`,
     postLength: services.settings.current(postLength),
+    mediaPerPost: services.settings.current(mediaPerPost),
     counts,
     pushKey,
     uploadLimits,

@@ -1,6 +1,5 @@
 import { createWriteStream } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
-import { limits } from '../../../config/limits.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
 import { receiveForm } from '../../../media/receive.ts';
 import { toStoreError } from '../../../media/store/file-store.ts';
@@ -61,10 +60,10 @@ export function imageUploadHandler(purposes: Readonly<Record<string, Purpose>>):
  * Resolves `media_ids` to images. `attached` lists the current images of the post being edited.
  * @throws {MastodonError}
  */
-export function resolveMedia(call: Call, attached: readonly Image[] = []): Promise<MediaInput[]> {
+export function resolveMedia(call: Call, countMax: number, attached: readonly Image[] = []): Promise<MediaInput[]> {
   const captions = call.params.records('media_attributes');
   return Promise.all(
-    parseIds(call, limits.mediaPerPostMax, 'media_ids').map(async (numericId) => {
+    parseIds(call, countMax, 'media_ids').map(async (numericId) => {
       const picture = attached.find(({ id }) => hexToNumericId(id) === numericId);
       const found = picture ? { picture } : await findUploadByNumericId(numericId, call.context);
       if (found === undefined) throw invalid(mediaErrors['media-not-found'].message);

@@ -8,6 +8,8 @@ import { route, type Call } from '../route.ts';
 import type { Params } from '../transport/params.ts';
 import { orNotFound, invalid, unsupported, notFound } from '../transport/errors.ts';
 import { deriveCommandId, completeWrite } from '../complete-write.ts';
+import { limits } from '../../../config/limits.ts';
+import { mediaLimitOf } from '../../../network/instance/media-per-post/service.ts';
 import { resolveMedia } from './media.ts';
 import { getPostingDefaults } from '../../../network/identity/posting-defaults/service.ts';
 import { scheduleStatus } from './scheduled-statuses.ts';
@@ -45,9 +47,10 @@ async function create(call: Call) {
     : undefined;
   refuseOtherAudiences(call);
   const { channelId, ...content } = parseContent(params);
-  const media = await resolveMedia(call);
+  const isDirect = params.text('visibility') === 'direct' || (parent !== undefined && 'sender' in parent);
+  const media = await resolveMedia(call, isDirect ? limits.mediaPerMessageMax : mediaLimitOf(context));
   if (!channelId) await refuseRedraft({ text: content.text, media }, params.text('visibility'), parent, context);
-  if (params.text('visibility') === 'direct' || (parent && 'sender' in parent)) {
+  if (isDirect) {
     if (params.has('scheduled_at')) throw unsupported('scheduling direct messages');
     return sendDirect(call, content.text, media, parent);
   }
@@ -97,7 +100,7 @@ async function edit(call: Call) {
     // Apps receive the language without its region, which an edit must not drop.
     ...(language && language !== before.language && { language }),
     id: post.id,
-    media: await resolveMedia(call, post.media),
+    media: await resolveMedia(call, mediaLimitOf(call.context, post.media), post.media),
     ...(poll && { poll: { options: poll.options, seconds: poll.seconds, repeatsDuration: true } }),
     commandId: deriveCommandId(call),
   };

@@ -70,7 +70,8 @@ async function readMultipart(request: IncomingMessage, type: string, onFile: Fil
 
 function createMultipartParser(type: string) {
   try {
-    const bounds = { files: filesMax, parts: 64, fileSize: limits.mediaBytesMax, fieldSize: 2 * limits.mediaDescriptionBytesMax };
+    // An edit has four parts for each of up to 20 images.
+    const bounds = { files: filesMax, parts: 128, fileSize: limits.mediaBytesMax, fieldSize: 2 * limits.mediaDescriptionBytesMax };
     return new Busboy({ headers: { 'content-type': type }, limits: bounds });
   } catch {
     throw malformedForm();

@@ -41,7 +41,11 @@ export const postEndpoints: readonly Endpoint[] = [
         unless: 'media_ids',
         example: 'Hello, sky',
       },
-      media_ids: { description: `Up to ${limits.mediaPerPostMax} image ids from POST /media.`, isList: true, example: mediaExample.id },
+      media_ids: {
+        description: `Image ids from POST /media: up to ${limits.mediaPerPostMax}, unless the site has another limit.`,
+        isList: true,
+        example: mediaExample.id,
+      },
       in_reply_to: {
         description: 'The id of the post to reply to. Everyone who was notified about that post is also notified about this reply.',
         example: '0196a2…',

@@ -225,7 +225,9 @@ export function parseDetails(details: unknown): RequestedDetails | undefined {
   if ([details.mentions, details.resolvedNames].some((list = []) => list.length > limits.mentionsMax)) return undefined;
   if (to.length > limits.addresseesMax || !to.every((id) => parseUserId(id))) return undefined;
   if (contentWarning.length > limits.postBytesMax || language.length > languageLengthMax) return undefined;
-  return isStorable(contentWarning) && isStorable(language) && (!media || isWithinMediaLimits(media)) ? details : undefined;
+  return isStorable(contentWarning) && isStorable(language) && (!media || isWithinMediaLimits(media, limits.mediaPerPostSettingMax))
+    ? details
+    : undefined;
 }
 
 /** Rejects a visibility that this version does not implement, because ignoring it could make a restricted post public. */

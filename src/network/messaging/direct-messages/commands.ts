@@ -62,7 +62,8 @@ const sendMessage: CommandDefinition<SendMessage, MessagesState, Rejection> = {
     const standing = parseStanding(body['standing']);
     if (!messageId || text === undefined || !standing || !areOtherMembers(to)) return undefined;
     if ((to.length === 0 && standing !== 'closed') || (founders !== undefined && !areUserIds(founders))) return undefined;
-    if (!Array.isArray(media) || !media.every(isImage) || !(remote || isWithinMediaLimits(media))) return undefined;
+    if (!Array.isArray(media) || !media.every(isImage) || !(remote || isWithinMediaLimits(media, limits.mediaPerMessageMax)))
+      return undefined;
     const details: unknown = { contentWarning, sensitive, inReplyTo, conversationId, remote };
     if (!areMessageDetails(details) || !areStorable(details)) return undefined;
     return {

@@ -926,6 +926,7 @@ export interface ObjectTypes {
     readonly language: string;
     readonly linkPreviews: boolean;
     readonly logoUrl?: string | null;
+    readonly mediaPerPost: number;
     readonly membersOnly: boolean;
     readonly name: string;
     readonly postLength: number;
@@ -1933,6 +1934,7 @@ export interface ObjectTypes {
     readonly setJoining: Source<'JoiningPayload'>;
     readonly setLinkPreviews: Source<'LinkPreviewsPayload'>;
     readonly setListReplyPolicy: Source<'ListPayload'>;
+    readonly setMediaPerPost: Source<'AboutPayload'>;
     readonly setMembersOnly: Source<'MembersOnlyPayload'>;
     readonly setModerator: Source<'ModerationPayload'>;
     readonly setPostLength: Source<'AboutPayload'>;
@@ -3340,6 +3342,9 @@ export interface FieldArguments {
   };
   'Mutation.setListReplyPolicy': {
     readonly input: SetListReplyPolicyInput;
+  };
+  'Mutation.setMediaPerPost': {
+    readonly count: number;
   };
   'Mutation.setMembersOnly': {
     readonly enabled: boolean;

@@ -79,10 +79,8 @@ export function isFocus(focus: unknown): boolean {
 }
 
 /** Only commands are checked against limits, so that stored events stay readable when a limit changes. */
-export function isWithinMediaLimits(images: readonly Image[]): boolean {
-  return (
-    images.length <= limits.mediaPerPostMax && images.every(({ description = '' }) => description.length <= limits.mediaDescriptionBytesMax)
-  );
+export function isWithinMediaLimits(images: readonly Image[], countMax: number): boolean {
+  return images.length <= countMax && images.every(({ description = '' }) => description.length <= limits.mediaDescriptionBytesMax);
 }
 
 /** Keeps the random id, so that a redacted log produces the same `picture_uses` rows. The sweeper finds the files to delete by them. */

@@ -38,6 +38,11 @@ test('every API, the website and the instance document follow the post length', 
   );
 });
 
+test('a site can also choose the number of files in a post', { tags: 'journey' }, async () => {
+  await product.server.request('mutation { setMediaPerPost(count: 1) { __typename } }');
+  await expect((await product.customer()).post('Two', { media: [{ id: 'a' }, { id: 'b' }] })).rejects.toThrow('at most 1');
+});
+
 test('a shorter length keeps existing posts, and the result of a retry', async () => {
   const ann = await product.customer();
   await change(500);

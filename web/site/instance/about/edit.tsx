@@ -12,8 +12,15 @@ import { LinkPreviewsSetting } from './link-previews.tsx';
 import { ChannelCreatorsSetting } from './channel-creators.tsx';
 import { AppearanceFields } from './appearance-fields.tsx';
 import { Query } from '../../components/query.tsx';
-import { identity, reactionEmojis, postLength } from '../../../base/site.ts';
-import { describeSiteMutation, setPostLengthMutation, setReactionEmojisMutation, aboutQuery, type About } from './operations.generated.ts';
+import { identity, mediaPerPost, reactionEmojis, postLength } from '../../../base/site.ts';
+import {
+  describeSiteMutation,
+  setMediaPerPostMutation,
+  setPostLengthMutation,
+  setReactionEmojisMutation,
+  aboutQuery,
+  type About,
+} from './operations.generated.ts';
 import { mutateOnce } from '../../model/mutate.ts';
 import { formLimits } from '../../../ui/form-limits.ts';
 import { NumberField } from '../../../ui/number-field.tsx';
@@ -46,9 +53,11 @@ function Editor({ about }: { readonly about: About }) {
     reactionEmojis.value = (await mutateOnce(setReactionEmojisMutation, { emojis })).about.reactionEmojis;
     savedEmojis.current = text;
   };
-  const save = async ({ name = '', description = '', rules = '', contact = '', privacy = '', emojis = '', length }: FormValues) => {
+  const save = async ({ name = '', description = '', rules = '', contact = '', privacy = '', emojis = '', length, count }: FormValues) => {
     if (Number(length) !== about.postLength) await mutateOnce(setPostLengthMutation, { length: Number(length) });
     postLength.value = Number(length);
+    if (Number(count) !== about.mediaPerPost) await mutateOnce(setMediaPerPostMutation, { count: Number(count) });
+    mediaPerPost.value = Number(count);
     await saveEmojis(emojis);
     // Strip the numbers and bullets of pasted lists.
     const lines = rules.split('\n').map((line) => line.replace(/^\s*(?:\d+[.)]|[-*•])\s+/, ''));
@@ -105,6 +114,12 @@ function Editor({ about }: { readonly about: About }) {
           defaultValue={about.privacy}
         />
         <NumberField name="length" label={t('about.postLength')} max={formLimits.postLengthSettingMax} defaultValue={about.postLength} />
+        <NumberField
+          name="count"
+          label={t('about.mediaPerPost')}
+          max={formLimits.mediaPerPostSettingMax}
+          defaultValue={about.mediaPerPost}
+        />
         <Field name="emojis" label={t('reactions.title')} hint={t('reactions.settingHint')} defaultValue={about.reactionEmojis.join(' ')} />
         <label class="field">
           <span>{t('about.defaultLanguage')}</span>

@@ -27,9 +27,10 @@ export type About = {
   readonly joining: Joining;
   readonly erasedWithinDays: number | null;
   readonly postLength: number;
+  readonly mediaPerPost: number;
   readonly reactionEmojis: ReadonlyArray<string>;
 };
-export const aboutFragment = "fragment About on About{name description rules contact privacy language version joining erasedWithinDays postLength reactionEmojis}";
+export const aboutFragment = "fragment About on About{name description rules contact privacy language version joining erasedWithinDays postLength mediaPerPost reactionEmojis}";
 
 export type AboutQuery = { readonly about: About; readonly viewerRole: Role | null };
 export const aboutQuery = (
@@ -57,3 +58,8 @@ export type SetReactionEmojisMutation = {
 export const setReactionEmojisMutation = (
   "mutation($emojis:[String!]!){result:setReactionEmojis(emojis:$emojis){about{reactionEmojis}userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<SetReactionEmojisMutation, { readonly emojis: ReadonlyArray<string> }>;
+
+export type SetMediaPerPostMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
+export const setMediaPerPostMutation = (
+  "mutation($count:Int!){result:setMediaPerPost(count:$count){userErrors{...UserError}}}" + userErrorFragment
+) as Operation<SetMediaPerPostMutation, { readonly count: number }>;

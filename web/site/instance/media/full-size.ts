@@ -5,7 +5,7 @@ import type { Media } from '../../model/fragments.generated.ts';
 import 'photoswipe/style.css';
 import './full-size.css';
 
-/** Opens the full-screen image viewer, zooming out of the clicked tile. This module is loaded on the first click. */
+/** Opens the full-screen image viewer, zooming out of the clicked tile. Only the first images have `tiles`. This module is loaded on the first click. */
 export function showFullSize(media: readonly Media[], index: number, tiles: readonly HTMLElement[]): void {
   if (document.querySelector('.full-size')) return;
   // A native modal dialog stacks above other dialogs and traps focus.
@@ -28,9 +28,9 @@ export function showFullSize(media: readonly Media[], index: number, tiles: read
       src: url,
       msrc: previewUrl,
       width,
-      height: heightAt(width, tiles[at]!) ?? height,
+      height: heightAt(width, tiles[at]) ?? height,
       alt: description || t('media.undescribed'),
-      element: tiles[at]!,
+      ...(tiles[at] && { element: tiles[at] }),
       thumbCropped: true,
     })),
     index,
@@ -60,7 +60,7 @@ export function showFullSize(media: readonly Media[], index: number, tiles: read
     unregister();
     dialog.close();
     dialog.remove();
-    tiles[viewer.currIndex]?.focus({ preventScroll: true });
+    (tiles[viewer.currIndex] ?? tiles.at(-1))?.focus({ preventScroll: true });
   });
   viewer.init();
   viewer.element!.removeAttribute('role');
@@ -69,7 +69,7 @@ export function showFullSize(media: readonly Media[], index: number, tiles: read
 }
 
 /** Some servers do not state the size of an image, so the loaded preview is the better source for its proportions. */
-function heightAt(width: number, tile: HTMLElement): number | undefined {
-  const preview = tile.querySelector('img');
+function heightAt(width: number, tile: HTMLElement | undefined): number | undefined {
+  const preview = tile?.querySelector('img');
   return preview?.naturalWidth ? Math.round((width * preview.naturalHeight) / preview.naturalWidth) : undefined;
 }

@@ -13,6 +13,9 @@ import './gallery.css';
 const aspectRatioMin = 3 / 4;
 const aspectRatioMax = 3;
 
+/** The viewer shows the remaining images. */
+const tilesMax = 4;
+
 const Player = lazy(async () => (await import('./player.tsx')).Player, { hideSpinner: true });
 const AudioPlayer = lazy(async () => (await import('./audio-player.tsx')).AudioPlayer, { hideSpinner: true });
 
@@ -71,7 +74,7 @@ function VideoBox({ clip, isHidden, onShow }: ClipProps) {
   );
 }
 
-/** Reserves the space of the images before they load. Only remote posts have more than four. */
+/** Reserves the space of the images before they load. */
 function ImageGrid({ media, isHidden, onShow, isFullSize }: GalleryProps) {
   const gallery = useRef<HTMLDivElement>(null);
   // Some servers state no size, so the loaded image has the last word.
@@ -95,7 +98,7 @@ function ImageGrid({ media, isHidden, onShow, isFullSize }: GalleryProps) {
   return (
     <div
       ref={gallery}
-      class={`gallery of-${media.length > 4 ? 'many' : media.length}`}
+      class={`gallery of-${Math.min(media.length, tilesMax)}`}
       tabIndex={-1}
       style={
         isSingle
@@ -106,7 +109,7 @@ function ImageGrid({ media, isHidden, onShow, isFullSize }: GalleryProps) {
           : {}
       }
     >
-      {media.map((image, index) => (
+      {media.slice(0, tilesMax).map((image, index) => (
         <div
           key={index}
           class="gallery-tile"
@@ -116,6 +119,11 @@ function ImageGrid({ media, isHidden, onShow, isFullSize }: GalleryProps) {
           {!isHidden && <Tile image={image} isFullSize={isFullSize && isSingle} onOpen={open(index)} onLoad={setLoadedRatio} />}
         </div>
       ))}
+      {!isHidden && media.length > tilesMax && (
+        <button class="image-overlay gallery-more" type="button" onClick={open(tilesMax)}>
+          {t('media.show', { count: media.length })}
+        </button>
+      )}
       {isHidden && (
         <button class="gallery-cover" type="button" onClick={show}>
           <span class="image-overlay">{t('media.show', { count: media.length })}</span>

@@ -20,7 +20,7 @@ export function MessageComposer({ draftKey, onSend }: { readonly draftKey: strin
   const isTooLong = text.length > graphemesMax && (new Blob([text]).size > bytesMax || isLongerThan(text, graphemesMax));
   const canSend = (text.trim() !== '' || pictures.length > 0) && !isTooLong && pictures.every(isPostable);
   const onFiles = (files: readonly File[]) => {
-    const error = attach(draftKey, files);
+    const error = attach(draftKey, files, 0, imagesMax);
     if (error) showToast(pictures.length + files.length > imagesMax ? t('messages.tooManyImages', { max: imagesMax }) : error);
   };
   const isDropping = useDrop(form, onFiles);

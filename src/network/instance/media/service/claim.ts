@@ -6,6 +6,7 @@ import { MediaError } from '../../../../media/image.ts';
 import type { Context } from '../../../model/context.ts';
 import { isImageId, type Image, type Purpose } from '../../../model/values/image.ts';
 import { fail, type Result } from '../../../model/result.ts';
+import { mediaLimitOf } from '../../media-per-post/service.ts';
 import { parseCaption, type CaptionInput } from '../caption.ts';
 
 // A use case claims an upload before it sends a command that refers to it, so that the sweeper does not delete the files in the meantime.
@@ -23,8 +24,9 @@ export async function claimAttachments(
   context: Context,
   inputs: readonly MediaInput[],
   attached: readonly Image[] = [],
+  max = mediaLimitOf(context, attached),
 ): Promise<Result<{ readonly media: readonly Image[] }>> {
-  if (inputs.length > limits.mediaPerPostMax) throw badUserInput(serverMessage('error.tooManyImages', { max: limits.mediaPerPostMax }));
+  if (inputs.length > max) throw badUserInput(serverMessage('error.tooManyImages', { max }));
   if (new Set(inputs.map(({ id }) => id)).size < inputs.length) throw badUserInput('The same image cannot be attached twice.');
   const media = await Promise.all(
     inputs.map(async (input) => {
@@ -32,6 +34,8 @@ export async function claimAttachments(
       return existing ? withCaption(existing, input) : claimImage(context, 'post', input);
     }),
   );
+  if (Buffer.byteLength(JSON.stringify(media)) > limits.mediaJsonBytesMax)
+    throw badUserInput(`The alt texts can have at most ${limits.mediaJsonBytesMax} bytes together, as JSON. Shorten some of them.`);
   if (media.every((image) => image !== undefined)) return { ok: true, media };
   const index = media.indexOf(undefined);
   const { id } = inputs[index]!;

@@ -3,8 +3,6 @@ import { limits } from '../../../../config/limits.ts';
 import { newTimedId, type UserId } from '../../../../events/ids.ts';
 import { sendCommand } from '../../../../gateway/send-command.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
-import { badUserInput } from '../../../../gateway/errors.ts';
-import { serverMessage } from '../../../../i18n/server-message.ts';
 import { normalizeText, parsePostOptions } from '../../../content/posts/input.ts';
 import type { Context } from '../../../model/context.ts';
 import { resolveUserIds } from '../../../model/lookups.ts';
@@ -53,9 +51,7 @@ export async function sendMessage(context: Context, input: SendMessageInput): Pr
   const recipientField = input.to ? 'to' : 'conversationId';
   const conversation = await findDestination(context, input);
   if (conversation === undefined) return fail(input.to ? 'user-not-found' : 'conversation-not-found', recipientField);
-  if ((input.media?.length ?? 0) > limits.mediaPerPostMax)
-    throw badUserInput(serverMessage('error.tooManyImages', { max: limits.mediaPerPostMax }));
-  const attached = await claimAttachments(context, input.media ?? []);
+  const attached = await claimAttachments(context, input.media ?? [], [], limits.mediaPerMessageMax);
   if (!attached.ok) return attached;
   const { media } = attached;
 
