@@ -64,7 +64,7 @@ export async function createOwners(site: Site): Promise<void> {
     for (const author of ['replier', veteran]) await site.direct.post(author, { text: '#birds #world #rare', hasMedia: true });
   ids['post'] = await site.post('star');
   ids['quoted'] = await site.post('star');
-  ids['poll'] = await site.post('star', { poll: { options: ['Yes', 'No'], seconds: 86_400 } });
+  ids['poll'] = await site.post('star', { poll: { options: ['Yes', 'No'], seconds: 86_400, changeable: true } });
   ids['list'] = (await site.mutate('friend', 'createList', { title: 'Fans' }, 'list { id }')).list.id;
   ids['tracker'] = (await site.mutate('root', 'launchTracker', { track: ['sunrise'] }, 'tracker { id }')).tracker.id;
   const { message } = await site.mutate('star', 'sendMessage', { to: ['reader'], text: 'Hello' }, 'message { conversation { id } }');

@@ -40,6 +40,7 @@ export const mutationProbes: readonly Probe[] = [
   write('editPost', async (_, site) => [['star', 'editPost', { id: await site.post('star'), text }]]),
   write('deletePost', async (_, site) => [['star', 'deletePost', { id: await site.post('star', { text, inReplyTo: '<post>' }) }]]),
   write('vote', (user) => [[user, 'vote', { id: '<poll>', choices: [0] }, 'post { poll { options { voteCount } } }']]),
+  write('vote, changing it', (user) => [0, 1].map((choice) => [user, 'vote', { id: '<poll>', choices: [choice] }])),
   toggle('like', 'unlike', 'popular post', () => ({ id: '<post>' })),
   write('like, changing the emoji', (user) =>
     ['🎉', '👍'].map((emoji) => [user, 'like', { id: '<quoted>', emoji }, 'post { reactions { count } }']),

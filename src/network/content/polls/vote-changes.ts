@@ -10,16 +10,18 @@ import { optionColumns } from './totals.ts';
 // A change never removes the earlier vote, because a removal cannot depend on the deadline: a late change would take a vote out of a
 // published result. Instead, each change that is in time gets a row here, and is then copied into `votes`.
 
+/** Selects the vote that `row` changes. As in `tallySql`, the ordering selects the primary key, and not an index of all the poll's votes. */
+const selectVoteOf = (row: string): string => `select * from (
+    select ctid as address, * from schema.votes where post_id = ${row}.post_id and user_id >= ${row}.user_id order by user_id limit 1
+  ) vote where user_id = ${row}.user_id`;
+
 export const voteChanges = readModelTable({
   name: 'vote_changes',
   columns: ballotColumns,
   key: ['post_id', 'user_id', 'place'],
   indexes: { vote_changes_by_user: '(user_id)' },
   addedBy: { PollVoted: toBallotRow },
-  unless: [
-    'not exists (select from schema.votes where votes.post_id = new.post_id and votes.user_id = new.user_id and votes.place < new.place)',
-    missesDeadline,
-  ],
+  unless: [`not exists (${selectVoteOf('new')} and place < new.place)`, missesDeadline],
   removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
   appendedByReplay: true,
   onAccountDeletion: { deleteBy: ['user_id'] },
@@ -32,9 +34,9 @@ const applySql = (isWanted: string): string => `
   with latest as (
     select distinct on (post_id, user_id) post_id, user_id, choices from schema.vote_changes where ${isWanted} order by post_id, user_id, place desc
   ), changed as (
-    select latest.*, votes.choices as former from latest join schema.votes using (post_id, user_id) where votes.choices <> latest.choices
+    select latest.*, address, vote.choices as former from latest, lateral (${selectVoteOf('latest')} and choices <> latest.choices) vote
   ), updated as (
-    update schema.votes set choices = changed.choices from changed where votes.post_id = changed.post_id and votes.user_id = changed.user_id
+    update schema.votes set choices = changed.choices from changed where votes.ctid = address
   )
   update schema.poll_totals set ${optionColumns.map((column) => `${column} = poll_totals.${column} + difference.${column}`).join(', ')}
   from (select post_id, ${differences.join(', ')} from changed group by post_id) difference where id = difference.post_id`;
