@@ -12,7 +12,7 @@ import { ann } from '../support/given.ts';
 // The numbers of a release are closed: see "Stored formats" in docs/contributing/architecture.md.
 
 /** For each field that a released command has gained since the last release, such as `CreatePost.details.color`, a command that uses only it. */
-const withResolvedNames = [
+const withPostDetails = [
   'CreatePost',
   'ImportPost',
   'EditPost',
@@ -27,7 +27,7 @@ const newFields: Readonly<Record<string, Command>> = {
   'MigrateLike.changes': { type: 'MigrateLike', emoji: '👍', changes: true } as Command,
   'LikePost.emoji': { type: 'LikePost', emoji: '👍' } as Command,
   ...Object.fromEntries(
-    withResolvedNames.flatMap((type) =>
+    withPostDetails.flatMap((type) =>
       [0, 1].map((at) => [
         `${type}.details.resolvedNames[][${at}]`,
         { type, details: { resolvedNames: [['anna', 'ann']] } } as unknown as Command,
@@ -40,6 +40,14 @@ const newFields: Readonly<Record<string, Command>> = {
       { type: 'RegisterUser', firstHandle: {} } as Command,
     ]),
   ),
+  ...Object.fromEntries(
+    withPostDetails.map((type) => [
+      `${type}.details.poll.changeable`,
+      { type, details: { poll: { changeable: true } } } as unknown as Command,
+    ]),
+  ),
+  'Vote.replaces': { type: 'Vote', replaces: true } as Command,
+  'EndPoll.closedAt': { type: 'EndPoll', closedAt: 9 } as Command,
   'RevokeChannelLink.isLogged': { type: 'RevokeChannelLink', code: 'c', isLogged: true },
   'RequestChannelRevert.keepsAdmissions': {
     type: 'RequestChannelRevert',
