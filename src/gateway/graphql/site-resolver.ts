@@ -25,7 +25,7 @@ export function resolveIf<Row, Args, Context extends SiteContext, Result>(
   otherwise: (row: Row, site: NoInfer<Pick<Context, 'services'>>) => NoInfer<Result>,
 ): (row: Row, args: Args, context: Context) => Result {
   const either = (row: Row, args: Args, context: Context) => (needsRequest(row) ? resolve(row, args, context) : otherwise(row, context));
-  declared.set(either, (row, _, site) => (needsRequest(row) ? perRequest : otherwise(row, site as Context)));
+  declared.set(either, (row, _, site) => (needsRequest(row) ? perRequest : otherwise(row, site)));
   return either;
 }
 
