@@ -97,6 +97,7 @@ export async function startConstantGateway(node: Node): Promise<ConstantGateway>
     pushNotifier: { push: async () => undefined },
     webPush: {} as NetworkServices['webPush'],
     readMarkers: createReadMarkers(database, log.id),
+    notificationWatchers: {} as never,
     readWatchers: {} as NetworkServices['readWatchers'],
     notificationFeed: {} as NetworkServices['notificationFeed'],
     trackers: {} as TrackerStore,

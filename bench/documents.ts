@@ -9,7 +9,7 @@ const createAndReadPostDocument =
 const postFields = 'id text createdAt author { id handle name }';
 const pageFields = `edges { cursor node { ${postFields} } } pageInfo { hasNextPage endCursor position }`;
 
-const request = (query: string, variables: object = {}) => JSON.stringify({ query, variables });
+export const request = (query: string, variables: object = {}) => JSON.stringify({ query, variables });
 
 export const createPost = (text: string) => request(createPostDocument, { text });
 export const createChannelPost = (text: string, channel: string) =>

@@ -94,7 +94,7 @@ export class Requests {
       case 'firstHome':
         return [site.siteHomeQuery, { first: pageSize }];
       case 'notifications':
-        return [site.siteNotificationsQuery, { first: pageSize, exceptGroups: [] }];
+        return [site.siteNotificationsQuery, { first: pageSize }];
       case 'thread': {
         const { author, number } = random.float() < 0.5 ? shownPost() : pick(this.#discussed, random);
         return [site.siteThreadQuery, { url: `/@${this.#handles.get(author)!}/${number}`, first: threadPageSize }];

@@ -8,6 +8,7 @@ export interface FeedNotification {
   readonly kind:
     | 'FOLLOW'
     | 'FOLLOW_REQUEST'
+    | 'FOLLOW_ACCEPTED'
     | 'MENTION'
     | 'REPLY'
     | 'CONVERSATION'
@@ -50,6 +51,8 @@ export interface FeedNotification {
   readonly conversationId: string | null;
   /** Set for the kind `RECORD`. */
   readonly record: { readonly collection: string; readonly key: string; readonly data: Data | null } | null;
+  /** Present for the kind `LIKE`. */
+  readonly emoji?: string;
   /** Present for the kinds that begin with `CHANNEL_`, `OWNERSHIP_TRANSFERRED` and `JOINED_BY_LINK`. `reason` says why a post was removed. */
   readonly channel?: { readonly id: string; readonly externalId: string | null; readonly name: string; readonly reason: string | null };
   /** Present for the kinds `POST_REMOVED` and `CHANNEL_POST_REMOVED`. */

@@ -111,7 +111,7 @@ export interface NotificationsOptions extends FeedOptions {
   readonly includeChannels?: boolean | undefined;
   /** False leaves out the kinds `POST_REMOVED`, `POST_RESTORED`, `OWNERSHIP_TRANSFERRED` and `JOINED_BY_LINK`. */
   readonly includeModeration?: boolean | undefined;
-  /** Also reads the kind `THREAD`, which takes the place of `REPLY` and `CONVERSATION` in channels. */
+  /** Also reads the kind `THREAD`, which takes the place of most `REPLY` and `CONVERSATION` notifications in followed threads. */
   readonly groupThreads?: boolean | undefined;
 }
 

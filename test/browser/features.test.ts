@@ -33,6 +33,7 @@ import type { Stage } from './features/stage.ts';
 import { applySetupDefaults, makePublic } from '../support/setup-defaults.ts';
 import { channelManagers } from './features/channel-managers.ts';
 import { forms } from './features/forms.ts';
+import { notifications } from './features/notifications.ts';
 
 const suites = {
   // Runs first, because it counts the reports.
@@ -54,6 +55,7 @@ const suites = {
   'what a channel tells its managers and members': channelManagers,
   'retries and errors in forms': forms,
   'mutes and notification filters': mutes,
+  'notifications on two devices': notifications,
   'filters on the site': filters,
   'private accounts': privateAccounts,
   'scheduled posts on a phone': scheduledPosts,

@@ -478,7 +478,7 @@ describe.skipIf(chromium === undefined)('the website behind a proxy with a path 
     expect(window.complaints).toEqual([]);
   });
 
-  test('removes an undone like from the badge and the notifications, and stops the animation automatically', async () => {
+  test('removes an undone repost from the badge and the notifications, and stops the animation automatically', async () => {
     const { levi, karl, otto } = await registerAll('levi', 'karl', 'otto');
     const { id } = await publish(levi, 'A song');
     const window = await windows.open({ viewport: { width: 1280, height: 800 }, reducedMotion: 'no-preference' });
@@ -487,10 +487,9 @@ describe.skipIf(chromium === undefined)('the website behind a proxy with a path 
     await window.goto(`${proxy.url}/`);
     await window.getByRole('feed').getByText('A song').waitFor();
     await gql(starling.url, 'mutation ($id: ID!) { like(input: { id: $id }) { position } }', { id }, karl);
-    await gql(starling.url, 'mutation ($id: ID!) { like(input: { id: $id }) { position } }', { id }, otto);
+    await gql(starling.url, 'mutation ($id: ID!) { repost(input: { id: $id }) { position } }', { id }, otto);
     await window.getByRole('link', { name: 'Notifications 2 unread' }).waitFor();
-    await gql(starling.url, 'mutation ($id: ID!) { unlike(input: { id: $id }) { position } }', { id }, otto);
-    await window.clock.runFor(30_000);
+    await gql(starling.url, 'mutation ($id: ID!) { undoRepost(input: { id: $id }) { position } }', { id }, otto);
     await window.getByRole('link', { name: 'Notifications 1 unread' }).click();
     await window.getByText('karl liked your post').waitFor();
 

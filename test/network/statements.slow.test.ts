@@ -102,10 +102,10 @@ test('a follow of a cached account needs no statement for its checks or its resp
   expect(statements).toEqual([...network, ...otherProjections].toSorted());
 });
 
-test('an unchanged first page of notifications needs no statement, and any other page one, including what has been read', async () => {
-  const openPage = async (after?: string) => (await send(notificationsQuery, { first: 3, exceptGroups: [], after }, ada)).page;
+test('an unchanged first page of notifications needs no statement, and any other page one more for its groups', async () => {
+  const openPage = async (after?: string) => (await send(notificationsQuery, { first: 3, after }, ada)).page;
   const { edges, pageInfo } = await openPage();
   expect(edges.length + (await openPage(pageInfo.endCursor)).edges.length).toBe(6);
-  expect(await statementsOf(() => openPage(pageInfo.endCursor))).toEqual(['notifications desc']);
-  expect(await statementsOf(() => Promise.all([openPage(), send('{ unreadNotifications }', {}, ada)]))).toEqual([]);
+  expect(await statementsOf(() => openPage(pageInfo.endCursor))).toEqual(['members of groups: reactions', 'notifications desc']);
+  expect(await statementsOf(() => Promise.all([openPage(), send('{ unreadNotificationGroups }', {}, ada)]))).toEqual([]);
 });

@@ -46,6 +46,7 @@ const newFields: Readonly<Record<string, Command>> = {
       { type, details: { poll: { changeable: true } } } as unknown as Command,
     ]),
   ),
+  'AcceptFollower.notifies': { type: 'AcceptFollower', notifies: true } as Command,
   'Vote.replaces': { type: 'Vote', replaces: true } as Command,
   'EndPoll.closedAt': { type: 'EndPoll', closedAt: 9 } as Command,
   'RevokeChannelLink.isLogged': { type: 'RevokeChannelLink', code: 'c', isLogged: true },

@@ -4,7 +4,7 @@ import type { User } from '../peer.ts';
 import { inBatches } from '../redis-fan-out.ts';
 import { startRedisServer } from '../redis-server.ts';
 import { loadCommands, type StoredPost } from './redis-data.ts';
-import { ancestorsOf, numberOf, type PostRow, type SitePeer } from './site-peer.ts';
+import { actorsMax, ancestorsOf, groupedKinds, groupedRowsMax, groupPeriodMs, numberOf, type PostRow, type SitePeer } from './site-peer.ts';
 
 /** Serves the website's pages from fanned-out lists. A page takes a few round trips, because the client pipelines the commands of one tick. */
 export async function startSiteRedis(directory: string): Promise<SitePeer> {
@@ -79,23 +79,33 @@ export async function startSiteRedis(directory: string): Promise<SitePeer> {
     },
 
     async notifications(viewer, count) {
-      const [list, readUpTo] = await Promise.all([redis.lRange(`notifications:${viewer}`, 0, count - 1), redis.get(`read:${viewer}`)]);
-      const found = list.map((json) => JSON.parse(json) as SiteNotification);
-      const [numbers, actors] = [found.map(({ post }) => post).filter((post) => post !== null), found.map(({ actor }) => actor)];
+      const [list, readUpTo] = await Promise.all([
+        redis.lRange(`notifications:${viewer}`, 0, groupedRowsMax - 1),
+        redis.get(`read:${viewer}`),
+      ]);
+      const groups = Map.groupBy(
+        list.map((json) => JSON.parse(json) as SiteNotification),
+        ({ number, kind, post, createdAt }) =>
+          groupedKinds.includes(kind) ? `${kind} ${post} ${Math.floor(createdAt / groupPeriodMs)}` : number,
+      );
+      const found = [...groups.values().take(count)].map((members) => ({
+        ...members[0]!,
+        size: members.length,
+        sample: members.slice(0, actorsMax).map(({ actor }) => actor),
+      }));
+      const [numbers, actors] = [found.map(({ post }) => post).filter((post) => post !== null), found.flatMap(({ sample }) => sample)];
       const { rows, users } = await hydrate(viewer, numbers, actors);
       const parentNumbers = rows.filter((row) => row.parent_id !== null).map(({ path }) => ancestorsOf(path)[0]!);
       const parents = await getAll<StoredPost>('post', parentNumbers);
-      return found.map(({ number, kind, actor, post, createdAt }) => {
-        const [row, sender] = [post === null ? undefined : rows.shift(), users.get(actor)!];
+      return found.map(({ number, kind, post, createdAt, size, sample }) => {
+        const row = post === null ? undefined : rows.shift();
         return Object.assign(row ?? { id: null }, {
           entry: number,
           kind,
           notified_at: new Date(createdAt),
           is_new: number > (readUpTo ?? ''),
-          actor_id: actor,
-          actor_handle: sender.handle,
-          actor_name: sender.name,
-          actor_followed: sender.followed,
+          member_count: size,
+          actors: sample.map((id) => [id, users.get(id)!.handle, users.get(id)!.name, users.get(id)!.followed] as const),
           parent_text: row?.parent_id ? parents.shift()!.text : null,
         });
       });

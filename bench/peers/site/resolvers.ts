@@ -30,7 +30,7 @@ export function siteResolvers(peer: SitePeer): IResolvers {
         return line && { line, linesAbove: lines.slice(0, at), linesBelow: lines.slice(at + 1), ...line.post, ...threadView(rows[0]!) };
       },
 
-      async notifications(_: unknown, { first }: { first: number }, context: unknown) {
+      async notificationGroups(_: unknown, { first }: { first: number }, context: unknown) {
         const viewer = viewerIn(context);
         const { rows, pageInfo } = pageOf(await peer.notifications(viewer, first + 1), first);
         return { edges: rows.map((row) => ({ cursor: row.entry, node: notificationView(row, viewer) })), pageInfo };

@@ -58,15 +58,18 @@ export interface EntryRow extends PostRow {
   readonly reposter_name: string | null;
 }
 
+/** The peers group a user's newest notifications on each read. */
+export const [groupedKinds, groupPeriodMs, groupedRowsMax, actorsMax] = [['LIKE', 'REPOST', 'FOLLOW'], 12 * 3_600_000, 1_000, 8];
+
+/** A group, with the fields of its newest member. */
 export type NotificationRow = (PostRow | { readonly id: null }) & {
   readonly entry: string;
   readonly kind: string;
   readonly notified_at: Date;
   readonly is_new: boolean;
-  readonly actor_id: string;
-  readonly actor_handle: string;
-  readonly actor_name: string;
-  readonly actor_followed: boolean;
+  readonly member_count: number;
+  /** The newest `actorsMax`. */
+  readonly actors: readonly (readonly [id: string, handle: string, name: string, isFollowed: boolean])[];
   readonly parent_text: string | null;
 };
 

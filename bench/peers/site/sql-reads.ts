@@ -1,3 +1,5 @@
+import { actorsMax, groupedKinds, groupedRowsMax, groupPeriodMs } from './site-peer.ts';
+
 // `$1` is always the viewer. `offset 0` keeps a lookup by key from becoming a scan of all the viewer's rows, or of a whole table.
 
 /** Users also follow themselves. */
@@ -43,9 +45,12 @@ export const selectThread = (count: number): string => `
   ) post ${authors} order by path`;
 
 export const selectNotifications = (count: number): string => `
-  select page.number as entry, kind, page.created_at as notified_at, page.number > (select read_up_to from users where id = $1) as is_new,
-    actor as actor_id, sender.handle as actor_handle, sender.name as actor_name, ${follows('actor')} as actor_followed,
+  select page.number as entry, kind, page.created_at as notified_at, page.number > (select read_up_to from users where id = $1) as is_new, member_count,
+    (select json_agg(json_build_array(actor, handle, name, ${follows('actor')})) from unnest(actors) actor, ${userWith('actor')} sender) as actors,
     (select text from posts where id = post.parent_id) as parent_text, ${postColumns}
-  from (select * from notifications where recipient = $1 order by number desc limit ${count}) page
-  cross join ${userWith('actor')} sender left join ${postWith('page.post')} on true ${authors}
+  from (select kind, post, max(number) as number, max(created_at) as created_at, count(*)::int as member_count, (array_agg(actor order by number desc))[:${actorsMax}] as actors
+    from (select * from notifications where recipient = $1 order by number desc limit ${groupedRowsMax}) recent
+    group by kind, post, case when kind = any('{${groupedKinds.join()}}') then date_bin('${groupPeriodMs} ms', created_at, 'epoch') else created_at end
+    order by 3 desc limit ${count}) page
+  left join ${postWith('page.post')} on true ${authors}
   order by entry desc`;

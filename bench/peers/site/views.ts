@@ -1,4 +1,4 @@
-import { ancestorsOf, numberOf, type NotificationRow, type PostRow, type ThreadRow } from './site-peer.ts';
+import { ancestorsOf, groupedKinds, groupPeriodMs, numberOf, type NotificationRow, type PostRow, type ThreadRow } from './site-peer.ts';
 
 // Turns rows into the objects of Starling's schema. A field that the peers have no feature for is a constant, or absent and therefore null.
 
@@ -64,14 +64,20 @@ export function threadView(first: ThreadRow): object {
 }
 
 export function notificationView(row: NotificationRow, viewer: string): object {
+  const { entry, kind, notified_at, member_count } = row;
   return {
-    id: `${row.entry}-${viewer}`,
-    kind: row.kind,
-    group: row.kind === 'LIKE' || row.kind === 'REPOST' ? `${row.kind}-${row.id}` : null,
-    createdAt: row.notified_at.toISOString(),
+    id: groupedKinds.includes(kind) ? `${kind}-${row.id ?? ''}-${Math.floor(notified_at.getTime() / groupPeriodMs)}` : `${entry}-${viewer}`,
     isNew: row.is_new,
-    actor: userView(row.actor_id, row.actor_handle, row.actor_name, row.actor_followed),
-    post: row.id === null ? null : postView(row, row.parent_text),
-    isNewMember: false,
+    count: member_count,
+    actorCount: member_count,
+    isCountCapped: false,
+    actors: row.actors.map((actor) => userView(...actor)),
+    latest: {
+      kind,
+      emoji: kind === 'LIKE' ? '❤️' : null,
+      createdAt: notified_at.toISOString(),
+      post: row.id === null ? null : postView(row, row.parent_text),
+      isNewMember: false,
+    },
   };
 }

@@ -17,23 +17,27 @@ interface Listing<Row> {
   readonly isTimeline?: boolean;
 }
 
+export async function respondWithPage<Row extends Positioned>(call: Call, listing: Listing<Row>): Promise<object[]> {
+  return awaitNonNull((await readPage(call, listing)).map((row) => listing.serialize(row)));
+}
+
 /** Returns the page selected by `max_id`, `since_id`, `min_id` and `limit`, and sets the `Link` header. */
-export async function respondWithPage<Row extends Positioned>(
+export async function readPage<Row extends Positioned>(
   call: Call,
-  { read, serialize, size, isTimeline }: Listing<Row>,
-): Promise<object[]> {
+  { read, size, isTimeline }: Omit<Listing<Row>, 'serialize'>,
+): Promise<readonly Row[]> {
   const hasMinId = call.params.has('min_id');
   const { rows, continuesAt } = await (
     await boundedByIds(read, call)
   )({ take: hasMinId ? 'last' : 'first', count: parseLimit(call, size) });
   const [newest, oldest] = [rows[0], rows.at(-1)].map((row) => row && rowPosition(row));
   setLinks(call, { newest, oldest, continuesAt }, isTimeline);
-  return awaitNonNull(rows.map((row) => serialize(row)));
+  return rows;
 }
 
 type PageEnds = Record<'newest' | 'oldest' | 'continuesAt', Position | undefined>;
 
-export function setLinks(call: Call, { newest, oldest, continuesAt }: PageEnds, isTimeline = false): void {
+function setLinks(call: Call, { newest, oldest, continuesAt }: PageEnds, isTimeline = false): void {
   const hasMinId = call.params.has('min_id');
   const next = hasMinId ? oldest : (continuesAt ?? (isTimeline ? oldest : undefined));
   const previous = (hasMinId ? continuesAt : undefined) ?? newest;
@@ -42,17 +46,11 @@ export function setLinks(call: Call, { newest, oldest, continuesAt }: PageEnds, 
   if (links.length > 0) call.reply.header('link', links.join(', '));
 }
 
-/** @throws {MastodonError} */
-export async function boundedByIds<Row extends Positioned>(read: Reader<Row>, call: Call): Promise<Reader<Row>> {
-  const { bounds, inPeriod } = await parseIdBounds(call);
-  return (range) => inPeriod(read)({ ...bounds, ...range });
-}
-
 /**
- * Parses the request's `max_id`, and its `min_id` or `since_id`. Each may be an id or a time.
+ * Applies the request's `max_id`, and its `min_id` or `since_id`. Each may be an id or a time.
  * @throws {MastodonError}
  */
-export async function parseIdBounds(call: Call) {
+export async function boundedByIds<Row extends Positioned>(read: Reader<Row>, call: Call): Promise<Reader<Row>> {
   const {
     params,
     context: { services },
@@ -65,8 +63,8 @@ export async function parseIdBounds(call: Call) {
   // Imported history is not ordered by position, so its dates are compared one by one.
   const isInPeriod = ({ entry, createdAt }: Positioned) =>
     entry !== undefined || createdAt === undefined || (createdAt >= (since ?? 0) && createdAt < (until ?? Infinity));
-  const inPeriod = <Row extends Positioned>(read: Reader<Row>) => ((since ?? until) === undefined ? read : filterReader(read, isInPeriod));
-  return { bounds: { ...(after && { after }), ...(before && { before }) }, inPeriod };
+  const inPeriod = (since ?? until) === undefined ? read : filterReader(read, isInPeriod);
+  return (range) => inPeriod({ ...(after && { after }), ...(before && { before }), ...range });
 }
 
 export async function awaitNonNull<Row>(rows: readonly Promise<Row | null | undefined>[]): Promise<Row[]> {

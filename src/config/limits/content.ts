@@ -127,7 +127,9 @@ export const contentLimits = {
   contextAncestorsMax: 500,
   /** Descendants of a post in a Mastodon app for a logged-in user. That API cannot paginate them, and other requests wait while they are rendered. */
   contextDescendantsMax: 1_000,
-  /** Likes, reposts or follows that the Mastodon API skips to fill a page of groups. It counts up to twice as many, because a group can be any size. */
+  /** The members that a group of likes, reposts, follows or records counts, because it can be any size. The schema also states it. */
+  groupMembersCountedMax: 1_000,
+  /** The groups above the read marker that a badge examines, and the filtered mentions that the Mastodon API turns into requests. */
   notificationsScannedMax: 2_000,
   /** Graphemes in a display name. */
   nameGraphemesMax: 50,

@@ -61,6 +61,22 @@ export const notificationsTexts = {
     ja: '{names}にフォローされました',
     ar: 'تابعك {names}',
   },
+  'notifications.followAccepted': {
+    en: '{names} approved your follow request',
+    de: '{names} hat deine Folgeanfrage angenommen',
+    es: '{names} aceptó tu solicitud de seguimiento',
+    fr: '{names} a accepté ta demande d’abonnement',
+    ja: '{names}がフォローリクエストを承認しました',
+    ar: 'وافق {names} على طلب المتابعة',
+  },
+  'notifications.countlessNames': {
+    en: '{name} and more than {count} others',
+    de: '{name} und über {count} weitere',
+    es: '{name} y más de {count} personas',
+    fr: '{name} et plus de {count} autres',
+    ja: '{name}と他{count}人以上',
+    ar: '{name} وأكثر من {count} شخص آخر',
+  },
   'notifications.followRequest': {
     en: { other: '{names} requested to follow you' },
     de: 'Folgeanfrage von {names}',
@@ -76,6 +92,14 @@ export const notificationsTexts = {
     fr: { one: '{names} a aimé ta publication', other: '{names} ont aimé ta publication' },
     ja: '{names}があなたの投稿にいいねしました',
     ar: 'أُعجب {names} بمنشورك',
+  },
+  'notifications.reaction': {
+    en: { other: '{names} reacted to your post' },
+    de: { one: '{names} hat auf deinen Beitrag reagiert', other: '{names} haben auf deinen Beitrag reagiert' },
+    es: { one: '{names} reaccionó a tu publicación', other: '{names} reaccionaron a tu publicación' },
+    fr: { one: '{names} a réagi à ta publication', other: '{names} ont réagi à ta publication' },
+    ja: '{names}があなたの投稿にリアクションしました',
+    ar: 'تفاعل {names} مع منشورك',
   },
   'notifications.other': {
     en: 'Activity from {names}',

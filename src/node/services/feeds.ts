@@ -16,6 +16,7 @@ import { startTimelines } from '../../network/feeds/timelines/start.ts';
 import { startWebPush } from '../../network/feeds/web-push/web-push.ts';
 import type { JobServices } from '../../network/model/jobs/job.ts';
 import { type Wiring, internetFor } from './wiring.ts';
+import { NotificationWatchers } from '../../network/feeds/notifications/groups/watchers.ts';
 
 type Earlier = Pick<
   JobServices,
@@ -27,6 +28,7 @@ type FeedsServices = TimelineServices &
     JobServices,
     | 'readMarkers'
     | 'readWatchers'
+    | 'notificationWatchers'
     | 'channelWatchers'
     | 'markReadByReaction'
     | 'postStateWatchers'
@@ -45,7 +47,8 @@ export function startFeeds(wiring: Wiring, earlier: Earlier): FeedsServices {
   const { outbound, about, health, siteKey, numericIds, mutedWords } = earlier;
   const timelines = startTimelineServices(wiring, earlier);
   const readMarkers = createReadMarkers(ports.database, engine.logId);
-  const readWatchers = new ReadWatchers(ports, timelines.timelinePages.onMarkerChange);
+  const notificationWatchers = new NotificationWatchers(timelines.liveFeed, ports.clock, ports.log.namespace);
+  const readWatchers = new ReadWatchers(ports, timelines.timelinePages.onMarkerChange, (user) => notificationWatchers.onChange(user));
   stack.push('watchers of read notifications', () => readWatchers.close());
   const channelWatchers = new ChannelWatchers(ports);
   stack.push('watchers of channels', () => channelWatchers.close());
@@ -63,6 +66,7 @@ export function startFeeds(wiring: Wiring, earlier: Earlier): FeedsServices {
     ...timelines,
     readMarkers,
     readWatchers,
+    notificationWatchers,
     markReadByReaction,
     channelWatchers,
     postStateWatchers,

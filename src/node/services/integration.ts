@@ -7,10 +7,13 @@ import type { Wiring } from './wiring.ts';
 
 type IntegrationServices = Pick<JobServices, 'eventFeed' | 'notificationFeed' | 'imports' | 'externalPosts' | 'hasEmbeddedLog'>;
 
-export function startIntegration({ ports, config, stack }: Wiring, { numericIds }: Pick<JobServices, 'numericIds'>): IntegrationServices {
+export function startIntegration(
+  { ports, config, stack }: Wiring,
+  { numericIds, settings }: Pick<JobServices, 'numericIds' | 'settings'>,
+): IntegrationServices {
   const eventFeed = openEventFeed(ports);
   stack.push('event feed', () => eventFeed.close());
-  const notificationFeed = new NotificationFeed({ ...ports, numericIds });
+  const notificationFeed = new NotificationFeed({ ...ports, numericIds, settings });
   stack.push('notification feed', () => notificationFeed.close());
   const imports = startImportRunner(ports, config, async (task) =>
     (await import('../../import/member/importer.ts')).importAsMember(task, ports, config),

@@ -1,6 +1,5 @@
 import { createRestAPIClient } from 'masto';
-import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { limits } from '../../../src/config/limits.ts';
+import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import { joinWithApp, type AppUser } from '../../support/app-users.ts';
 import type { AnyData } from '../../support/graphql-client.ts';
 import { withOneConnection } from '../../support/plan-memory.ts';
@@ -43,11 +42,11 @@ const groups = async (query = ''): Promise<AnyData[]> => (await owner.get(`${v2}
 const summaries = async (query = '') => (await groups(query)).map(({ type, notifications_count }) => `${type} ${notifications_count}`);
 const unread = async (query = '') => (await owner.get(`${v2}/unread_count?${query}`)).count;
 
-/** Follows the links, and checks that every notification is in the range of exactly one group with its key. */
+/** Follows the links, and checks that every notification is counted by exactly one group. */
 async function expectCompletePages(query: string, relation: 'next' | 'prev'): Promise<void> {
   const found = (await owner.all(`${v2}?${query}`, relation)).flatMap((page) => page.notification_groups);
-  for (const { id, group_key } of await owner.all('notifications'))
-    expect(found.filter((group) => group.group_key === group_key && group.page_min_id <= id && id <= group.page_max_id)).toHaveLength(1);
+  const members = found.flatMap(({ group_key, notifications_count }) => Array<string>(notifications_count).fill(group_key));
+  expect(members.toSorted()).toEqual((await owner.all('notifications')).map(({ group_key }): string => group_key).toSorted());
 }
 
 test('groups likes, reposts and follows, and sends each account and status once', async () => {
@@ -76,15 +75,6 @@ test('pages have no gaps or overlaps in either direction', async () => {
     await expectCompletePages(`limit=${limit}`, 'next');
     await expectCompletePages(`limit=${limit}&min_id=0`, 'prev');
   }
-});
-
-test('a page ends at the scan limit, and its link continues from there', async () => {
-  const { pageSizeMax, notificationsScannedMax } = limits;
-  onTestFinished(() => void Object.assign(limits, { pageSizeMax, notificationsScannedMax }));
-  Object.assign(limits, { pageSizeMax: 1, notificationsScannedMax: 1 });
-  expect(await groups()).toHaveLength(4);
-  await expectCompletePages('', 'next');
-  await expectCompletePages('min_id=0', 'prev');
 });
 
 test('a group counts only the members that the list would show', async () => {

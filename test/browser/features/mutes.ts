@@ -84,7 +84,7 @@ export function mutes(stage: () => Stage): void {
     const [lines, marked] = [window.getByRole('feed').getByRole('article'), window.locator('.notification-row.new')];
     await window.getByRole('complementary').getByRole('article').filter({ hasText: '@swift' }).getByText('Followed by finch').waitFor();
     const markedRead = window.waitForResponse((response) => response.request().postData()?.includes('markNotificationsRead') === true);
-    await window.getByRole('link', { name: 'Notifications 24 unread' }).click();
+    await window.getByRole('link', { name: 'Notifications 3 unread' }).click();
     await markedRead;
     await window.getByText('finch followed you').waitFor();
     await window.getByText('crow21 and 21 others liked your post').waitFor();

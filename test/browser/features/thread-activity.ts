@@ -262,7 +262,7 @@ export function threadActivity(stage: () => Stage): void {
     await postMany(5, 'Point');
     const window = await open(nina, '/notifications');
     await link(window, '5 new posts').waitFor();
-    expect(await window.locator('.notification-post').allInnerTexts()).toEqual(['Point 4', 'Point 3', 'Point 2']);
+    expect(await window.locator('.notification-post').allInnerTexts()).toEqual(['Point 4']);
     await link(window, '5 new posts').click();
     await post(window, 'Point 4').waitFor();
     await post(window, 'Point 4').getByRole('button', { name: 'Reply' }).click();

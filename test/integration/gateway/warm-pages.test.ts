@@ -27,7 +27,7 @@ let root: PostRef, reply: PostRef;
 const send = (document: string, variables: object = {}) => gql(system.urls[0], document, variables, ada.token);
 const openHome = async () => (await send(homeQuery, { first: 20 })).page;
 const nodesOfHome = async (): Promise<Shown[]> => (await openHome()).grouped.map(({ node }: { node: Shown }) => node);
-const openNotifications = () => send(notificationsQuery, { first: 20, exceptGroups: [] });
+const openNotifications = () => send(notificationsQuery, { first: 20 });
 const statementsOfHome = () => statementsOfEveryRound(system, openHome);
 
 async function statementsOfThread({ postId }: PostRef): Promise<string[]> {

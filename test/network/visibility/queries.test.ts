@@ -38,6 +38,7 @@ const exemptions = {
   'feeds/channel-activity/thread-queries.ts': 'reads the channel of a thread, and selects only the posts for which `canBeUnread` holds',
   'feeds/directory/queries.ts': 'sorts members by their last post that is not restricted',
   'feeds/email-digests/channel-posts.ts': 'only chooses among the user’s own channels, whose posts are then loaded for that user',
+  'feeds/notifications/groups/members-sql.ts': 'counts only the posts for which `belongsToThread` or `isShown` holds',
   'feeds/notifications/new-posts.ts': 'selects candidates, which rules-sql.ts checks',
   'feeds/notifications/of-channel-posts.ts': 'only decides whether a notification is read or quiet',
   'feeds/notifications/of-threads.ts': 'selects candidates with `canBeNotifiedOf`, and rules-sql.ts checks them again',

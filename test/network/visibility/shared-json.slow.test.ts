@@ -107,7 +107,7 @@ test(
         .map(({ user }) => user);
       await compare(homeQuery, { first: 8 }, viewers);
       await compare(publicTimelineQuery, { first: 4 }, [viewers[0], undefined, viewers[1]]);
-      await compare(notificationsQuery, { first: 3, exceptGroups: [] }, viewers.slice(0, 2));
+      await compare(notificationsQuery, { first: 3 }, viewers.slice(0, 2));
       const [edge] = (await viewers[0]!.ask('{ homeTimeline(first: 1) { edges { node { url } } } }')).homeTimeline.edges;
       if (edge) await compare(threadQuery, { url: edge.node.url, first: 10 }, [...viewers.slice(0, 3), undefined]);
     }

@@ -13,6 +13,7 @@ import { routeProbes } from './route-probes.ts';
 import { Site } from './site.ts';
 import { removalProbes } from './removals.ts';
 import { threadFollowProbes } from './thread-follows.ts';
+import { notificationGroupProbes } from './notification-groups.ts';
 
 /** Badges stop counting at 100, so even the small collections must be larger than that. */
 export const sizes = { small: 120, large: 1_200 } as const;
@@ -25,6 +26,7 @@ export const probes: readonly Probe[] = [
   ...filterProbes,
   ...removalProbes,
   ...threadFollowProbes,
+  ...notificationGroupProbes,
   ...rankedFeedProbes,
   ...routeProbes,
   ...mutationProbes,

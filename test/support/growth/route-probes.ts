@@ -1,5 +1,6 @@
 import { smallShare } from './collections.ts';
 import { route, routePages, type Probe } from './probe.ts';
+import { countsMembers } from './notification-groups.ts';
 
 /** Returns a probe's name, user and path. `id` fills the route's parameter. */
 function request(name: string, user: string, id = ''): [string, string, string] {
@@ -12,7 +13,6 @@ const tag = (name: string, query: string) => request(`/api/v1/timelines/tag/:nam
 const firstPage = { share: 0 };
 /** Remote timelines exist only on a site that federates. Memory does not hold them. */
 const federating = { caches: true } as const;
-const skipsMembers = 'It passes over the members of a group in an index, up to limits.notificationsScannedMax.';
 
 export const routeProbes: readonly Probe[] = [
   routePages(...v1('timelines/home', 'reader')),
@@ -86,8 +86,8 @@ export const routeProbes: readonly Probe[] = [
   route(...v1('notifications?types[]=quote&types[]=favourite', 'root')),
   route(...v1('notifications?account_id=<mastodon.fan>', 'star')),
   route(...v1('notifications/unread_count?types[]=follow', 'star')),
-  route(...request('/api/v2/notifications?limit=1', 'star'), { exemption: `${skipsMembers} It also counts them.`, buffersPerItemMax: 1 }),
-  route(...request('/api/v2/notifications/unread_count', 'star'), { exemption: skipsMembers, buffersPerItemMax: 1 }),
+  route(...request('/api/v2/notifications?types[]=follow', 'celebrity'), countsMembers),
+  route(...request('/api/v2/notifications/unread_count', 'star')),
   routePages(...request('/api/v2/notifications', 'hermit')),
   route(...request('/api/v2/notifications/unread_count?limit=50', 'hermit')),
   route(...v1('notifications/unread_count', 'star')),

@@ -28,9 +28,10 @@ export const unmeasured: ReadonlyMap<string, string> = new Map([
   ...because('It reads only the newest rows of an index, and has no further pages.', 'Query.removedTrends'),
   ...because('limits.blockedDomainsMax', ...v1('domain_blocks')),
   ...because('limits.followedTagsMax', ...v1('followed_tags')),
+  ...because('limits.groupMembersCountedMax', ...[':key', ':key/accounts'].map((path) => `/api/v2/notifications/${path}`)),
   ...because(
     'limits.notificationsScannedMax',
-    ...['policy', ':key', ':key/accounts'].map((path) => `/api/v2/notifications/${path}`),
+    '/api/v2/notifications/policy',
     ...v1('notifications/policy', 'notifications/requests', 'notifications/requests/:id'),
   ),
   ...because('limits.listsMax', ...v1('lists', 'lists/:id', 'accounts/:id/lists')),
@@ -41,6 +42,7 @@ export const unmeasured: ReadonlyMap<string, string> = new Map([
   ),
   ...because('It grows only by one row for each start of the system.', 'Statistics.runs'),
   ...because('It is the same query as Query.unreadNotifications.', 'ReadNotifications.unread'),
+  ...because('It is the same query as Query.unreadNotificationGroups.', 'NotificationChange.unreadGroups'),
   ...because('It is the same query as Query.search.', 'Hashtag.postCount', ...v1('accounts/search')),
   ...because(
     'It is the same query as Query.suggestions.',

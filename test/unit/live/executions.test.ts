@@ -189,6 +189,8 @@ test('every field that depends on the viewer is marked by its name or by @perVie
     'MutePayload.viewer',
     'Notification.isNew',
     'Notification.post',
+    'NotificationChange.unreadGroups',
+    'NotificationGroup.isNew',
     'Poll.viewerChoices',
     'Post.backfill',
     'Post.edits',

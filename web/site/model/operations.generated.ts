@@ -53,14 +53,14 @@ export type UserError = {
 };
 export const userErrorFragment = "fragment UserError on UserError{code message messageId messageParameters{name value}}";
 
-export type ViewerQuery = { readonly viewer: Profile | null; readonly unreadNotifications: number };
+export type ViewerQuery = { readonly viewer: Profile | null; readonly unread: number };
 export const viewerQuery = (
-  "{viewer{...Profile}unreadNotifications(groupThreads:true)}" + profileFragment + userFragment + authorFragment
+  "{viewer{...Profile}unread:unreadNotificationGroups}" + profileFragment + userFragment + authorFragment
 ) as Operation<ViewerQuery, Record<string, never>>;
 
-export type UnreadNotificationsQuery = { readonly unreadNotifications: number };
+export type UnreadNotificationsQuery = { readonly unread: number };
 export const unreadNotificationsQuery = (
-  "{unreadNotifications(groupThreads:true)}"
+  "{unread:unreadNotificationGroups}"
 ) as Operation<UnreadNotificationsQuery, Record<string, never>>;
 
 export type UnreadConversationsQuery = {

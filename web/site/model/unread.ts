@@ -39,13 +39,9 @@ export function unreadMessages(): number {
   return conversations + Number(requests > 0 && !privacy.strangersApart);
 }
 
-/** Returns false if it discarded the response, which is stale if a notification arrived or was read during the request. */
-export async function refreshUnreadCount(): Promise<boolean> {
+export async function refreshUnreadCount(): Promise<void> {
   const counted = unread.peek();
-  const { unreadNotifications } = await execute(unreadNotificationsQuery).catch(() => ({
-    unreadNotifications: counted,
-  }));
-  if (unread.peek() !== counted) return false;
-  unread.value = unreadNotifications;
-  return true;
+  const found = await execute(unreadNotificationsQuery).catch(() => undefined);
+  // The response is stale if a notification arrived or was read during the request.
+  if (found && unread.peek() === counted) unread.value = found.unread;
 }

@@ -84,7 +84,7 @@ export async function loadViewer(): Promise<void> {
     if (data.viewer === null || requestToken !== token.peek()) return;
     storedViewer.value = { token: requestToken, profile: data.viewer };
     storeUser(data.viewer);
-    if (unread.peek() === counted) unread.value = data.unreadNotifications;
+    if (unread.peek() === counted) unread.value = data.unread;
   } catch {
     // Without a connection, the stored profile is used. If the session has ended, the token is already cleared.
     cannotLogIn.value = true;

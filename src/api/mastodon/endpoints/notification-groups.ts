@@ -1,14 +1,14 @@
-import { comparePositions, shifted } from '../../../events/position.ts';
 import { getReadMarker } from '../../../network/feeds/notifications/service.ts';
 import { toAccount } from '../entities/account.ts';
 import { groupsToJson } from '../entities/notification-groups.ts';
 import { dismissals } from '../notifications/dismissals.ts';
-import { actorOf } from '../notifications/group-key.ts';
-import { findGroupPage, findNewestMember, findSettledPage, selectMembers, summarizePage } from '../notifications/groups.ts';
-import { selectNotifications, type Selection } from '../notifications/selection.ts';
-import { parseIdBounds, parseLimit, respondWithPage, setLinks } from '../pagination.ts';
+import { actorOf, groupedKindsOf } from '../notifications/group-key.ts';
+import { findGroup, findNewestMember, selectMembers, toGroupReader } from '../notifications/groups.ts';
+import { selectNotifications } from '../notifications/selection.ts';
+import { parseLimit, readPage, respondWithPage } from '../pagination.ts';
 import { route, type Call } from '../route.ts';
 import { MastodonError, orNotFound } from '../transport/errors.ts';
+import { countFilteredGroups } from '../../../network/feeds/notifications/groups/service.ts';
 
 export const notificationGroupRoutes = [
   route('GET /api/v2/notifications', 'read:notifications', list),
@@ -27,30 +27,23 @@ async function list(call: Call) {
   const { params, context } = call;
   const expand = params.text('expand_accounts') ?? 'full';
   if (expand !== 'full' && expand !== 'partial_avatars') throw new MastodonError(400, '"expand_accounts" must be full or partial_avatars.');
-  const [all, { bounds, inPeriod }] = await Promise.all([selectNotifications(call), parseIdBounds(call)]);
-  const selection: Selection = { ...all, reader: (skipped) => inPeriod(all.reader(skipped)) };
-  const take = params.has('min_id') ? 'last' : 'first';
-  const page = await findSettledPage(selection, { ...bounds, take, count: parseLimit(call, 40) }, params.list('grouped_types'));
-  const groups = await summarizePage(selection, page);
-  const newest = groups[0]?.sample[0]!.position;
-  const [oldest] = groups.map(({ oldestOnPage }) => oldestOnPage).toSorted(comparePositions);
-  const continuesAt = page.end && (take === 'first' ? (oldest ?? shifted(page.end, 1)) : (newest ?? shifted(page.end, -1)));
-  setLinks(call, { newest, oldest, continuesAt }, true);
+  const read = toGroupReader(await selectNotifications(call), groupedKindsOf(params.list('grouped_types')));
+  const groups = await readPage(call, { read, size: 40, isTimeline: true });
   return sendJson(call, await groupsToJson(groups, context, { isPaginated: true, hasPartialAccounts: expand === 'partial_avatars' }));
 }
 
 async function show(call: Call) {
-  const key = call.params.required('key');
-  const newest = orNotFound(await findNewestMember(call, key));
-  const bounds = { after: shifted(newest.position, 1), before: shifted(newest.position, -1) };
-  const groups = await summarizePage(await selectNotifications(call), { heads: new Map([[key, newest]]), bounds });
-  return sendJson(call, await groupsToJson(groups, call.context));
+  return sendJson(call, await groupsToJson([orNotFound(await findGroup(call, call.params.required('key')))], call.context));
 }
 
 async function countUnread(call: Call) {
-  const [selection, before] = await Promise.all([selectNotifications(call), getReadMarker(call.context)]);
-  const range = { take: 'first', count: parseLimit(call, 100, 1_000), before } as const;
-  return { count: (await findGroupPage(selection, range, call.params.list('grouped_types'))).heads.size };
+  const [{ context, filter, messages }, before] = await Promise.all([selectNotifications(call), getReadMarker(call.context)]);
+  const [max, groupedKinds] = [parseLimit(call, 100, 1_000), groupedKindsOf(call.params.list('grouped_types'))];
+  const [count, { rows }] = await Promise.all([
+    countFilteredGroups(context, { ...filter, groupedKinds }, max),
+    messages({ take: 'first', count: max, before }),
+  ]);
+  return { count: Math.min(count + rows.length, max) };
 }
 
 /** Notifications that join the group later are not affected. */

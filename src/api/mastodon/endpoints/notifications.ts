@@ -3,7 +3,7 @@ import { getReadMarker, markNotificationsRead } from '../../../network/feeds/not
 import { toAnyNotification } from '../entities/notification.ts';
 import { dismissals } from '../notifications/dismissals.ts';
 import type { NotificationSource } from '../notifications/group-key.ts';
-import { findNotification, selectNotifications } from '../notifications/selection.ts';
+import { findNotification, selectNotifications, toReader } from '../notifications/selection.ts';
 import { respondWithPage, parseLimit } from '../pagination.ts';
 import type { Reader } from '../readers.ts';
 import { route, type Call } from '../route.ts';
@@ -29,7 +29,7 @@ export const notificationRoutes = [
 ];
 
 async function createReader(call: Call): Promise<Reader<NotificationSource>> {
-  return (await selectNotifications(call)).reader();
+  return toReader(await selectNotifications(call));
 }
 
 async function requireNotification({ params, context }: Call) {

@@ -1,5 +1,4 @@
 import type { Context } from '../../../network/model/context.ts';
-import { actorOf } from '../notifications/group-key.ts';
 import type { Group } from '../notifications/groups.ts';
 import { awaitNonNull } from '../pagination.ts';
 import { toAccount, type Account } from './account.ts';
@@ -26,7 +25,7 @@ export async function groupsToJson(
     ...(hasPartialAccounts && { partial_accounts: samples.filter(({ id }) => !fullIds.has(id)).map(toPartialAccount) }),
     statuses: uniqueById(loaded.flatMap(({ newest }): { id: string }[] => (newest.status ? [newest.status] : []))),
   };
-  const serialized = loaded.map(({ key, count, oldestOnPage, newest, sample }) => {
+  const serialized = loaded.map(({ key, count, newest, sample }) => {
     const fields = {
       group_key: key,
       type: newest.type,
@@ -34,7 +33,7 @@ export async function groupsToJson(
       sample_account_ids: sample.map(({ id }) => id),
       status_id: newest.status?.id,
       ...(isPaginated && {
-        page_min_id: context.services.numericIds.format(oldestOnPage),
+        page_min_id: newest.id,
         page_max_id: newest.id,
         latest_page_notification_at: newest.created_at,
       }),
@@ -46,8 +45,8 @@ export async function groupsToJson(
 
 async function load(group: Group, context: Context) {
   const [newest, sample] = await Promise.all([
-    toAnyNotification(group.sample[0]!, context),
-    Promise.all(group.sample.map((row) => toAccount(actorOf(row), context))),
+    toAnyNotification(group.latest, context),
+    Promise.all(group.actors.map((user) => toAccount(user, context))),
   ]);
   return newest && { ...group, newest, sample };
 }

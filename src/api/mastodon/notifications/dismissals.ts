@@ -2,6 +2,7 @@ import type { Exclusion } from '../../../network/feeds/notifications/filter.ts';
 import { createAppStateStore } from '../../../network/identity/oauth/app-state.ts';
 import { groupKeyOf, parseGroupKey, type NotificationSource } from './group-key.ts';
 import type { NumericIds } from '../../../events/numeric-ids.ts';
+import { keyOfGroup } from '../../../network/feeds/notifications/groups/rule.ts';
 
 /**
  * Dismissed notifications by id. The key "all", and a group key, hold the id up to which everything or that group was dismissed. The
@@ -20,6 +21,6 @@ export function toExclusions(dismissed: ReadonlyMap<string, string>, ids: Numeri
     const group = parseGroupKey(key);
     const position = group ? ids.parseBound(id) : ids.parse(key);
     if (position === undefined) return [];
-    return [group ? { group, upTo: position } : { position }];
+    return [group ? { group: keyOfGroup(group), upTo: position } : { position }];
   });
 }

@@ -9,6 +9,8 @@ import { postUpdateSource } from './post-updates.ts';
 import { channelRequestSource, followRequestSource } from './requests.ts';
 import type { Source, SourceScope } from './source.ts';
 import { oneActorSource, selectCommon } from './stored.ts';
+import { skippingSource } from './groups/reactions-sql.ts';
+import { approvalSource } from './approvals.ts';
 
 // PostgreSQL sets up every scan of a plan before it reads a row, whether or not the scan is needed. For all sources together, that takes
 // longer than reading a page. A page therefore has only the common kinds in its own plan. It gets the others from a function, in which each
@@ -17,16 +19,17 @@ import { oneActorSource, selectCommon } from './stored.ts';
 const sharedSources: readonly Source[] = [
   oneActorSource,
   followRequestSource,
+  approvalSource,
   postUpdateSource,
   recordSource,
   channelSource,
   channelRequestSource,
 ];
 
-const sources = [...sharedSources, plainNewPostSource, channelPostSource, threadSource];
+const sources = [...sharedSources, plainNewPostSource, channelPostSource, threadSource, skippingSource];
 
 /** SQL expressions that select the nearest `size` candidates between two positions. Several candidates can have the same position. */
-export interface Batch extends Omit<SourceScope, 'nearest'> {
+export interface Batch extends Pick<SourceScope, 'recipient' | 'filter'> {
   readonly below: string;
   readonly above: string;
   readonly order: Order;
@@ -72,6 +75,8 @@ function scopeOf(batch: Batch): SourceScope {
     recipient,
     filter,
     nearest: (rows) => `(select * from (${rows}) listed where place < ${below} and place > ${above} ${firstRowsOf(batch)})`,
+    nearestOrAbove: (rows) =>
+      `(select * from (${rows}) listed where place <= ${below} and place > ${above} ${firstRowsOf({ ...batch, size: `${batch.size} + 1` })})`,
   };
 }
 

@@ -1,7 +1,7 @@
 import type { Feature } from '../../model/feature.ts';
 import { pollPatterns, postPatterns } from './pattern-tables.ts';
 import { postUpdates } from './post-updates.ts';
-import { readMarkersTable, type ReadMarkers, singleMarksTable } from './read-markers.ts';
+import { markedGroupColumn, readMarkersTable, type ReadMarkers, singleMarksTable } from './read-markers.ts';
 import { notifications } from './table.ts';
 import { acceptedSenders } from './accepted-senders.ts';
 import { candidateFunctions } from './candidates-sql.ts';
@@ -11,14 +11,16 @@ import { clampPositions } from '../../model/declarations/recovery.ts';
 import { recordNotifications } from './of-records.ts';
 import { channelNotifications } from './of-channels/table.ts';
 import type { ReadWatchers } from './read-watchers.ts';
+import type { NotificationWatchers } from './groups/watchers.ts';
+import { approvals } from './approvals.ts';
 
 export const notificationsFeature: Feature<'notifications'> = {
   events: notificationEvents,
   commands: [notificationCommands],
-  tables: [postPatterns, pollPatterns, postUpdates, notifications, recordNotifications, channelNotifications, acceptedSenders],
+  tables: [postPatterns, pollPatterns, postUpdates, notifications, recordNotifications, channelNotifications, approvals, acceptedSenders],
   functions: candidateFunctions,
   state: {
-    migrations: [readMarkersTable, singleMarksTable],
+    migrations: [readMarkersTable, singleMarksTable, markedGroupColumn],
     tables: [
       {
         name: 'starling.read_marks',
@@ -58,5 +60,6 @@ declare module '../../model/context.ts' {
   interface NetworkServices {
     readonly readMarkers: ReadMarkers;
     readonly readWatchers: ReadWatchers;
+    readonly notificationWatchers: NotificationWatchers;
   }
 }

@@ -3,6 +3,7 @@ import { comparePositions, positionParameter, type Position } from '../../../eve
 import { plainArray } from '../../../projections/postgres/database.ts';
 import type { PostId } from '../../model/values/post-id.ts';
 import { selectedKinds, type KindSelection, type NotificationKind, type NotificationList } from './notification.ts';
+import { groupKeySql, periodSql, type ReactionGroup } from './groups/rule.ts';
 
 // Every connection keeps the plans of its statements. All lists and filters therefore share one statement, and differ only in its parameters.
 
@@ -19,27 +20,12 @@ export interface NotificationFilter extends KindSelection {
   readonly except?: readonly Exclusion[];
 }
 
-/** A single notification, or the members of a group. A group is a `ReactionGroup` or a value of `Notification.group`. */
-export type Exclusion = { readonly position: Position } | { readonly group: ReactionGroup | string; readonly upTo?: Position };
-
-/** The likes of a post, its reposts, or the new followers, within one period. */
-export interface ReactionGroup {
-  readonly kind: 'LIKE' | 'REPOST' | 'FOLLOW';
-  readonly postId: PostId | null;
-  /** The time in milliseconds since the epoch, divided by `groupPeriodMs` and rounded down. */
-  readonly period: number;
-}
-
-/**
- * Mastodon's groups also span at most 12 hours. Here the periods are fixed, so a group follows from the notification alone, and pages and
- * streams agree on it without storing anything.
- */
-export const groupPeriodMs = 12 * 3_600_000;
-
-export const keyOfGroup = ({ kind, postId, period }: ReactionGroup): string => `${kind}-${postId ?? ''}-${period}`;
-
-/** `keyOfGroup` for the notification `event`. */
-export const groupKeySql = `concat(event.kind, '-', event.post_id, '-', event.notified_at / ${groupPeriodMs})`;
+export type Exclusion =
+  | { readonly position: Position }
+  /** The members of a group, by its key or by a value of `Notification.group`. */
+  | { readonly group: string; readonly upTo?: Position }
+  /** Leaves out nothing itself. The excluded groups of this kind and period are passed over without reading their members. */
+  | Omit<ReactionGroup, 'postId'>;
 
 /** A filter as SQL expressions. */
 export type FilterSql = Readonly<Record<'kinds' | 'includesOrdinary' | 'includesStrangers' | 'actor' | 'post' | 'excluded', string>>;
@@ -55,7 +41,7 @@ export const filterParameters: FilterSql = {
 
 const allKinds = selectedKinds({ groupThreads: true });
 
-/** An SQL condition: replies in channels notify as `THREAD`, and not as `REPLY` or `CONVERSATION`. */
+/** An SQL condition: `THREAD` takes the place of `REPLY` and `CONVERSATION` in channels and followed threads. */
 export const groupsThreads = ({ kinds }: Pick<FilterSql, 'kinds'>): string => `('THREAD' = any(${kinds}))`;
 
 /** The whole list `ALL`, with every kind. */
@@ -99,16 +85,21 @@ export function filterValues({
   };
 }
 
-/** Returns a key, and the last position that is excluded under it. */
+/** Returns a key, and the last position that is excluded under it. Under the name of a kind, it is the period instead. */
 function toLastExcluded(exclusion: Exclusion): [string, string] {
   if ('position' in exclusion) return [positionParameter(exclusion.position), positionParameter(exclusion.position)];
+  if ('period' in exclusion) return [exclusion.kind, String(exclusion.period)];
   const { group, upTo } = exclusion;
-  return [typeof group === 'string' ? group : keyOfGroup(group), upTo ? positionParameter(upTo) : String(2n ** 63n - 1n)];
+  return [group, upTo ? positionParameter(upTo) : String(2n ** 63n - 1n)];
 }
 
 /** An SQL condition on the notification `event`. It reads no table. */
 export function matchesFilter({ kinds, actor, post, excluded }: FilterSql): string {
-  const keys = ['event.place::text', `event.kind || '-' || event.post_id`, groupKeySql];
+  const keys = [
+    'event.place::text',
+    `event.kind || '-' || event.post_id`,
+    groupKeySql('event.kind', 'event.post_id', periodSql('event.notified_at')),
+  ];
   return `event.kind = any(${kinds}) and (event.actor = ${actor}) is not false and (event.post_id = ${post}) is not false
     and (${excluded} is null or event.place > greatest(-1, ${keys.map((key) => `(${excluded} ->> (${key}))::bigint`).join(', ')}))`;
 }

@@ -43,23 +43,31 @@ export const newPostSource: Source = {
   }) => `event.actor <> ${recipient} and not ${wasNotifiedAt(recipient, 'event.place')} and not ${isAlsoMention(recipient)}
     and not exists (select from ${live}.mentions join ${live}.users named using (user_key)
       where mentions.post_id = event.post_id and (${isHidden(recipient, 'named.id')} and not ${isInactive('named.id')}) is true offset 0)`,
-  details: ({ recipient }) => `(select json_build_object('filterCheck', ${ofPost(filterCheck)})
-    from (select array(${selectHidingPatterns(recipient)}) as patterns offset 0) hiding where patterns <> '{}')`,
+  details: ({ recipient }) => `(jsonb_strip_nulls(jsonb_build_object('channelId', event.channel_id)) || coalesce((
+    select jsonb_build_object('filterCheck', ${ofPost(filterCheck)})
+    from (select array(${selectHidingPatterns(recipient)}) as patterns offset 0) hiding where patterns <> '{}'), '{}'))::json`,
 };
 
 function selectNewPosts({ recipient, filter, nearest }: SourceScope): string {
-  const selectPosts = (condition: string) =>
-    nearest(`select place, 'POST'::text as kind, author_id as actor, id as post_id, created_at as notified_at from ${live}.posts
-      where ${condition} and place > followed.since and not ${isImported}`);
+  const selectPosts = (condition: string) => nearest(selectPostsOfFollowed(condition));
   const ofUser = `author_id = followed.id and (followed.id = ${filter.actor}) is not false and ${isOnAuthorsTimeline}
     and (in_reply_to is null or parent_author_id = author_id)`;
   // `followed.id` is a user or a channel, so one of the two lists is empty.
-  return `select found.* from (
-      select chosen.followee as id, (select greatest(chosen.place, ${approvedAt}) from ${live}.follows
-        where (follows.follower, follows.followee) = (chosen.follower, chosen.followee)) as since
-      from ${chosenBy(recipient)} and ${isHidden(recipient, 'chosen.followee')} is not true offset 0) followed
-    cross join lateral (${selectPosts(ofUser)} union all ${selectPosts(`${isInChannel('followed.id')} and in_reply_to is null`)}) found`;
+  return `select found.* from ${selectFollowed(recipient, `(${filter.excluded} ? ('POST-' || chosen.followee)) is not true`)}
+    cross join lateral (${selectPosts(ofUser)} union all ${selectPosts(startsThreadInFollowed)}) found`;
 }
+
+/** The row `followed`, for each user or channel that the recipient wants to be notified about. `condition` is on the row `chosen`. */
+export const selectFollowed = (recipient: UserSql, condition: string): string => `(
+  select chosen.followee as id, (select greatest(chosen.place, ${approvedAt}) from ${live}.follows
+    where (follows.follower, follows.followee) = (chosen.follower, chosen.followee)) as since
+  from ${chosenBy(recipient)} and ${condition} and ${isHidden(recipient, 'chosen.followee')} is not true offset 0) followed`;
+
+export const startsThreadInFollowed = `${isInChannel('followed.id')} and in_reply_to is null`;
+
+export const selectPostsOfFollowed = (condition: string): string =>
+  `select place, 'POST'::text as kind, author_id as actor, id as post_id, created_at as notified_at, channel_id from ${live}.posts
+    where ${condition} and place > followed.since and not ${isImported}`;
 
 /**
  * A post and the patterns that would hide it. SQL cannot compare them, because `post_patterns` omits plain posts to keep posting cheap.

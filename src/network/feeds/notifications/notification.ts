@@ -5,6 +5,8 @@ import type { UserRow } from '../../model/rows/user-row.ts';
 import { Edge } from '../../../gateway/connections.ts';
 import type { DataJson } from '../../model/values/data.ts';
 import type { NumericIds } from '../../../events/numeric-ids.ts';
+import { shownEmoji } from '../../content/reactions/setting.ts';
+import type { CurrentSettings } from '../../model/settings/current-settings.ts';
 
 /** The kinds that are rows of the table `notifications`. */
 export const storedKinds = ['FOLLOW', 'LIKE', 'REPOST', 'REPLY', 'CONVERSATION', 'QUOTE'] as const;
@@ -28,14 +30,17 @@ export const moderationKinds = ['POST_REMOVED', 'POST_RESTORED', 'OWNERSHIP_TRAN
 export type CommonKind = (typeof commonKinds)[number];
 export type ChannelKind = (typeof channelKinds)[number];
 export type ModerationKind = (typeof moderationKinds)[number];
-export type NotificationKind = CommonKind | ChannelKind | ModerationKind | 'RECORD' | 'THREAD';
+export type NotificationKind = CommonKind | ChannelKind | ModerationKind | 'FOLLOW_ACCEPTED' | 'RECORD' | 'THREAD';
+
+/** Counts of unread notifications stop at this number. */
+export const unreadMax = 100;
 
 /** Each `include` option leaves its kinds out if it is false. */
 export interface Inclusions {
   readonly includeRecords?: boolean | null | undefined;
   readonly includeChannels?: boolean | null | undefined;
   readonly includeModeration?: boolean | null | undefined;
-  /** Adds `THREAD`. Selecting that kind also takes away the `REPLY` and `CONVERSATION` notifications of replies in channels. */
+  /** Adds `THREAD`. Selecting that kind also takes away the `REPLY` and `CONVERSATION` notifications that it stands for. */
   readonly groupThreads?: boolean | null | undefined;
 }
 
@@ -55,6 +60,7 @@ export function selectedKinds({
   if (kinds) return [...new Set(kinds)];
   return [
     ...commonKinds,
+    'FOLLOW_ACCEPTED',
     ...(includeRecords === false ? [] : (['RECORD'] as const)),
     ...(includeChannels === false ? [] : channelKinds),
     ...(includeModeration === false ? [] : moderationKinds),
@@ -74,6 +80,8 @@ export interface Notification {
   readonly channel?: ChannelNotice;
   readonly removal?: RemovalNotice | null;
   readonly thread?: ThreadNotice;
+  /** The channel of a `POST`. */
+  readonly channelId?: UserId;
   /** It is listed but alerts no device: an invitation from a stranger, or a restoration, post or reply that closely follows another. */
   readonly isQuiet?: boolean;
   /** The thread or channel in whose series of unread posts it can take part. Lists omit it. */
@@ -85,6 +93,8 @@ export interface Notification {
 }
 
 export interface NotificationRow extends Notification {
+  /** That of a `LIKE`, as it is stored. Use `emojiOf`. */
+  readonly emoji: string | null;
   /** It is the follow with which a new member's account was created, from the recipient's invitation. */
   readonly isArrival: boolean;
   /** The recipient's read marker, and whether they have marked this notification by itself, or, with `groupThreads`, read its post. */
@@ -105,6 +115,9 @@ export const causeOf = ({ position, thread }: Pick<Notification, 'position' | 't
 
 export const isUnread = (row: Omit<NotificationRow, 'actor'>, upTo = row.read.upTo): boolean =>
   !row.read.isMarked && comparePositions(causeOf(row), upTo) > 0;
+
+export const emojiOf = (settings: CurrentSettings, { kind, emoji }: NotificationRow): string | null =>
+  kind === 'LIKE' ? shownEmoji(settings, emoji) : null;
 
 export interface NotifyingRecord {
   readonly collection: string;

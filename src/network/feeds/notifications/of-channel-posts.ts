@@ -44,7 +44,7 @@ function withReadState(series: (recipient: UserSql) => string): Source {
       const { recipient } = scope;
       const isRead = hasRead(recipient, 'post', channelReadUpTo(recipient, 'post.channel_id'));
       const state = `case when post.channel_id is not null then ${series(recipient)} || jsonb_build_object('isRead', ${isRead}) end`;
-      return `(coalesce(${newPostSource.details!(scope)}::jsonb, '{}') || coalesce(${ofPost(state)}, '{}'))::json`;
+      return `(${newPostSource.details!(scope)}::jsonb || coalesce(${ofPost(state)}, '{}'))::json`;
     },
   };
 }

@@ -2,7 +2,7 @@ import { wasDeleted } from '../../identity/accounts/inactive-accounts.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import { readModelTable } from '../../model/declarations/table.ts';
 import { canViewPost } from '../../visibility/sql.ts';
-import { recordGroupSql } from './group.ts';
+import { periodSql } from './groups/rule.ts';
 import { ofPost, type Source } from './source.ts';
 
 /**
@@ -20,6 +20,7 @@ export const recordNotifications = readModelTable({
   },
   key: ['actor', 'subject', 'recipient'],
   uniqueIndexes: { record_notifications_by_place: '(recipient, place)' },
+  indexes: { record_notifications_by_period: `(recipient, ${periodSql('notified_at')}, place)` },
   addedBy: {
     RecordCreated: ({ notifies }, { user, time }) =>
       notifies ? { recipient: notifies.userId, actor: user, subject: notifies.subject, notified_at: time } : [],
@@ -27,6 +28,9 @@ export const recordNotifications = readModelTable({
   unless: wasDeleted('new.recipient'),
   onAccountDeletion: { deleteBy: ['actor', 'recipient'] },
 });
+
+/** `timelessKeyOf` for the row `event`. */
+const timelessKeySql = `('RECORD-' || event.post_id || '-' || event.collection)`;
 
 export const recordSource: Source = {
   kinds: ['RECORD'],
@@ -36,7 +40,8 @@ export const recordSource: Source = {
       where (records.user_id, records.subject, notified_id) = (sent.actor, sent.subject, sent.recipient) limit 1) record on true
     where recipient = ${recipient}`,
   // `matchesFilter` cannot exclude the groups of records, because it does not know the collection.
-  isValid: ({ recipient, filter }) => `event.collection is not null and (${filter.excluded} ? ${recordGroupSql}) is not true
+  isValid: ({ recipient, filter }) => `event.collection is not null 
+    and (${filter.excluded} ?| array[${timelessKeySql}, ${timelessKeySql} || '-' || ${periodSql('event.notified_at')}]) is not true
     and (event.post_id is null or ${ofPost(canViewPost(recipient, 'post'))})`,
   details: () => `json_build_object('record', json_build_object('collection', collection, 'key', key, 'data', data))`,
 };

@@ -1,6 +1,6 @@
 import { limits } from '../../../config/limits.ts';
 import { latestReplyOf } from '../../content/thread-follows/latest-replies.ts';
-import { hasMutedThread, isHiddenReply } from '../../content/threads/rules.ts';
+import { hasMutedThread, isHiddenReply, threadOf } from '../../content/threads/rules.ts';
 import { hasMutedWord } from '../../graph/filters/queries.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import { doesFollow, isHidden, isLimited, type UserSql } from '../../visibility/accounts-sql.ts';
@@ -11,11 +11,11 @@ import { isMarkedSql, readMarkerSql } from './read-markers.ts';
 import { repeatState } from './repeats-sql.ts';
 import type { Source } from './source.ts';
 import { isAlsoMention } from './stored.ts';
-import { wasNotifiedAt } from './table.ts';
+import { selectNotified } from './table.ts';
 
 // A list has one notification for each followed thread. It is sorted by the position of the thread's latest reply, which is indexed,
-// and shows the latest reply that concerns the recipient. A reply that is their own, or is hidden from them, can therefore move it up, but
-// never makes it unread.
+// and shows the latest reply that belongs to it. A reply that is the recipient's own, is hidden from them or notifies them in another way
+// can therefore move it up, but never makes it unread. It then stands just below that reply, so that no two notifications share a cursor.
 //
 // Subscriptions, Web Push and the notification feed instead ask about one reply at a time.
 
@@ -35,20 +35,34 @@ const selectNewest = (upTo: string, condition: string): string => `
 const hasRead = (recipient: UserSql, reply: string): string => `(${isMarkedSql(recipient, `${reply}.place`)}
   or (select not ${isUnseen(`${reply}.place`)} from ${seenIn(recipient, 'thread.id', threadStart(recipient, 'thread.id', `${reply}.channel_id`))}))`;
 
-/** The row `event` is the reply. If it causes another kind of notification, that one replaces the thread's. */
+/** A condition on the reply `posts` in the row `thread`: it causes a notification of another kind, and none of the kind `THREAD`. */
 function notifiesOtherwise(recipient: UserSql): string {
-  const asNewPost = `event.parent_author_id = event.actor and event.channel_id is null and exists (select from ${live}.follow_options where (follower, followee, option) = (${recipient}, event.actor, 'notify') and place < event.place)`;
-  return `(${isAlsoMention(recipient)} or ${wasNotifiedAt(recipient, 'event.place', 'true')} or ${asNewPost}) is true`;
+  const asNewPost = `posts.parent_author_id = posts.author_id and posts.channel_id is null and exists (select from ${live}.follow_options chosen
+    where (follower, followee, option) = (${recipient}, posts.author_id, 'notify') and chosen.place < posts.place)`;
+  return `coalesce((select not ${isAboutWholeThread('notified', 'posts', 'thread.id')} from ${selectNotified(recipient, 'posts.place')} and not is_channel_reply),
+    (select ${isAlsoMention(recipient)} from (select posts.id as post_id, posts.place) event) or (${asNewPost}) is true)`;
 }
+
+/** A condition on the reply `posts` in the row `thread`: it notifies the recipient as `THREAD`. */
+export const belongsToThread = (recipient: UserSql): string =>
+  `(posts.author_id <> ${recipient} and ${concerns(recipient)} and not ${notifiesOtherwise(recipient)}) is true`;
+
+/** Of the replies that address a user, only those to one of their own replies are personal enough to stay outside a thread that they follow. */
+const isAboutWholeThread = (notification: string, reply: string, thread: string): string =>
+  `(${notification}.kind = 'CONVERSATION' or ${notification}.kind = 'REPLY' and ${reply}.in_reply_to = ${thread})`;
+
+/** A condition on the `REPLY` or `CONVERSATION` in the row `event`, and its reply `post`: `THREAD` takes its place. */
+export const isReplacedByThread = (recipient: UserSql): string => `exists (select from ${followedBy(recipient)}
+  and followed.thread_id = ${threadOf('post.id')} and followed.place < event.place and ${isAboutWholeThread('event', 'post', 'followed.thread_id')}
+  and (select not ${isImported} from (select post.migrated_id, post.remote, post.created_at, post.id) posts) offset 0)`;
 
 /**
  * `threads` selects `id`, `since` and `place`. `shown` selects the reply for the row `thread`. A thread without one keeps its row, because a
  * source must fill its batch.
  */
 function selectNotifications(recipient: UserSql, threads: string, shown: string, series = `'{}'`): string {
-  return `select thread.place, 'THREAD'::text as kind, reply.author_id as actor, reply.id as post_id, reply.created_at as notified_at,
-      reply.id is not null and (select not ${notifiesOtherwise(recipient)}
-        from (select reply.id as post_id, reply.author_id as actor, reply.place, reply.parent_author_id, reply.channel_id) event) as is_shown,
+  return `select thread.place - (reply.place is distinct from thread.place)::int as place, 'THREAD'::text as kind,
+      reply.author_id as actor, reply.id as post_id, reply.created_at as notified_at,
       case when reply.id is not null then (${series} || jsonb_build_object('isRead', ${hasRead(recipient, 'reply')},
         'thread', json_build_object('id', thread.id, 'place', reply.place::text)))::json end as about
     from ${threads} thread left join lateral (select * from (${shown}) reply where not ${hasMutedThread(recipient, 'thread.id')} offset 0) reply on true`;
@@ -56,21 +70,19 @@ function selectNotifications(recipient: UserSql, threads: string, shown: string,
 
 const followedBy = (recipient: UserSql): string => `${live}.followed_threads followed where followed.user_id = ${recipient}`;
 
-const isFromOthers = (recipient: UserSql): string => `posts.author_id <> ${recipient} and ${concerns(recipient)}`;
-
 /** For lists. */
 export const threadSource: Source = {
   kinds: ['THREAD'],
   hasRows: ({ recipient }) => `exists (select from ${followedBy(recipient)})`,
-  rows({ recipient, filter, nearest }) {
+  rows({ recipient, filter, nearestOrAbove }) {
     const selectThreads = (place: string) =>
       `select thread_id as id, followed.place as since, ${place} as place from ${followedBy(recipient)}`;
-    const threads = nearest(`${nearest(`${selectThreads('latest_reply')} and latest_reply > 0`)}
+    const threads = nearestOrAbove(`${nearestOrAbove(`${selectThreads('latest_reply')} and latest_reply > 0`)}
       union all select * from (${selectThreads(latestReplyOf('followed.thread_id'))} and latest_reply is null offset 0) crowded where place > since`);
     const isWanted = `(${filter.excluded} ? ('THREAD-' || thread.id)) is not true`;
-    return selectNotifications(recipient, threads, selectNewest('thread.place', `${isWanted} and ${isFromOthers(recipient)}`));
+    return selectNotifications(recipient, threads, selectNewest('thread.place', `${isWanted} and ${belongsToThread(recipient)}`));
   },
-  isValid: () => 'event.is_shown',
+  isValid: () => 'event.post_id is not null',
   details: () => 'event.about',
 };
 
@@ -91,7 +103,7 @@ export const threadReplySource: Source = {
     return selectNotifications(
       recipient,
       threads,
-      `select * from ${live}.posts where id = thread.post_id and ${isFromOthers(recipient)}`,
+      `select * from ${live}.posts where id = thread.post_id and ${belongsToThread(recipient)}`,
       `jsonb_build_object('seriesId', thread.id) || coalesce(${repeat}, '{}')`,
     );
   },

@@ -37,8 +37,14 @@ export interface Validity {
   readonly expires: boolean;
 }
 
-export type BarePage = Page<BareRow> & Validity;
+export interface BarePage extends Page<BareRow>, Validity {
+  /** The recipient has marked notifications one by one. */
+  readonly hasMarks: boolean;
+}
+
 export type CountSelection = Pick<NotificationFilter, 'list' | keyof KindSelection>;
+
+type CheckedPage = Omit<BarePage, 'rows'> & { readonly rows: readonly CheckedRow[] };
 
 /** A page or key without notifications has one row, with only the checkpoint. */
 type Found = { readonly read_at: string | null } & (NotificationColumns | { readonly place: null });
@@ -58,10 +64,11 @@ const toValidity = (logId: LogId, { read_at, follows_posts, expires }: ValidityC
 });
 
 const definePages = (order: Order) =>
-  sharedStatement<Found & ValidityColumns, PageParameter>(
+  sharedStatement<Found & ValidityColumns & { readonly has_marks: boolean }, PageParameter>(
     `notifications ${order}`,
     pageParameters,
-    `select validity.*, rows.* from (select ${validityColumns} offset 0) validity,
+    `select validity.*, rows.* from (select ${validityColumns},
+        exists (select from starling.read_notifications where user_id = asked.viewer) as has_marks offset 0) validity,
       ${wantedPage} left join lateral (${withColumns(selectPage(order))} offset 0) rows on true`,
   );
 
@@ -111,11 +118,11 @@ export async function readBarePage(
   range: PageRange,
   filter: NotificationFilter = {},
 ): Promise<BarePage> {
-  async function read(part: PageRange): Promise<Page<CheckedRow> & Validity> {
+  async function read(part: PageRange): Promise<CheckedPage> {
     const found = await selectPages[part.take](db, pageValues(recipient, part, part.count + 1, filter));
     const all = found.flatMap((columns) => (columns.place === null ? [] : toCheckedRow(logId, recipient, columns)));
     const [rows, hasMore, isFirst] = [all.slice(0, part.count), all.length > part.count, part.take === 'first'];
-    const validity = toValidity(logId, found[0]!);
+    const validity = { ...toValidity(logId, found[0]!), hasMarks: found[0]!.has_marks };
     return { rows: isFirst ? rows : rows.toReversed(), hasNextPage: isFirst && hasMore, hasPreviousPage: !isFirst && hasMore, ...validity };
   }
   const page = await fillPage(read, range);
@@ -129,7 +136,7 @@ export async function readBarePage(
 }
 
 /** If the recipient's filters remove notifications about new posts, this reads on until the page is full. */
-async function fillPage(read: (range: PageRange) => Promise<Page<CheckedRow> & Validity>, range: PageRange): Promise<BarePage> {
+async function fillPage(read: (range: PageRange) => Promise<CheckedPage>, range: PageRange): Promise<BarePage> {
   const isNewestFirst = range.take === 'first';
   const [cursor, hasMore] = isNewestFirst ? (['after', 'hasNextPage'] as const) : (['before', 'hasPreviousPage'] as const);
   const inReadingOrder = <Row>(all: readonly Row[]) => (isNewestFirst ? all : all.toReversed());
@@ -189,7 +196,7 @@ export async function countNotifications(...args: Parameters<typeof readNotifica
 export async function readNotificationCount(
   db: Queryable,
   recipient: UserId,
-  read: ReadState,
+  read: Pick<ReadState, 'upTo' | 'singles'>,
   max: number,
   selection: CountSelection = {},
 ): Promise<Validity & { readonly count: number }> {

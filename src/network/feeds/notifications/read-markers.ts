@@ -9,6 +9,8 @@ export interface ReadState {
   readonly upTo: Position;
   /** Oldest first. */
   readonly singles: readonly Position[];
+  /** The newest of those in each group, by its key. */
+  readonly groups: ReadonlyMap<string, Position>;
 }
 
 /** Which notifications each user has read. Like sessions, this is stored in PostgreSQL and not as events. */
@@ -17,7 +19,7 @@ export interface ReadMarkers {
   /** Never moves the marker backward. */
   set(user: UserId, upTo: Position): Promise<void>;
   /** Marks one notification. If there are too many such marks, the marker moves up to the oldest. */
-  add(user: UserId, position: Position): Promise<void>;
+  add(user: UserId, position: Position, group?: string): Promise<void>;
 }
 
 export const readMarkersTable: StateTableSql = {
@@ -32,6 +34,12 @@ export const singleMarksTable: StateTableSql = {
   sql: 'create table if not exists starling.read_notifications (user_id uuid not null, place bigint not null, primary key (user_id, place))',
 };
 
+export const markedGroupColumn: StateTableSql = {
+  name: 'groups of read notifications',
+  schema: 'starling',
+  sql: 'alter table starling.read_notifications add column if not exists group_key text',
+};
+
 /** An SQL expression for the position of a user's marker. */
 export const readMarkerSql = (user: string): string => `coalesce((select place from starling.read_marks where user_id = ${user}), 0)`;
 
@@ -41,14 +49,16 @@ export const isMarkedSql = (user: string, place: string): string =>
 
 export function createReadMarkers(database: Database, logId: LogId): ReadMarkers {
   async function find(user: UserId): Promise<ReadState> {
-    const [found] = await database.query<{ place: string; singles: string[] }>({
+    const [found] = await database.query<{ place: string; singles: [place: string, group: string | null][] }>({
       name: 'find-read-mark',
-      text: `select place, array(select place::text from starling.read_notifications single
+      text: `select place, array(select array[place::text, group_key] from starling.read_notifications single
           where user_id = $1 and single.place > marker.place order by single.place) as singles
         from (select coalesce(max(place), 0) as place from starling.read_marks where user_id = $1) marker`,
       values: [user],
     });
-    return { upTo: unpackPosition(logId, found!.place), singles: found!.singles.map((place) => unpackPosition(logId, place)) };
+    const singles = found!.singles.map(([place]) => unpackPosition(logId, place));
+    const groups = new Map(found!.singles.flatMap(([, group], index) => (group === null ? [] : [[group, singles[index]!] as const])));
+    return { upTo: unpackPosition(logId, found!.place), singles, groups };
   }
 
   async function set(user: UserId, upTo: Position): Promise<void> {
@@ -63,12 +73,12 @@ export function createReadMarkers(database: Database, logId: LogId): ReadMarkers
   return {
     find,
     set,
-    async add(user, position) {
+    async add(user, position, group) {
       await database.query({
         name: 'add-read-mark',
-        text: `insert into starling.read_notifications select $1::uuid, $2::bigint
+        text: `insert into starling.read_notifications select $1::uuid, $2::bigint, $3::text
           where not exists (select from starling.read_marks where user_id = $1 and place >= $2) on conflict do nothing`,
-        values: [user, positionParameter(position)],
+        values: [user, positionParameter(position), group ?? null],
       });
       const excess = (await find(user)).singles.at(-limits.readNotificationsMax - 1);
       if (excess) await set(user, excess);

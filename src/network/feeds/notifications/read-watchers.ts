@@ -28,7 +28,8 @@ export class ReadWatchers {
   readonly #subscription: Promise<Stop>;
   readonly #byViewer = new SetsByKey<UserId, LiveStream<LiveItem>>();
 
-  constructor(ports: Ports, onChange: OnMarkerChange) {
+  /** `onChange` must drop what is cached. `onRead` follows it if a count may have fallen. */
+  constructor(ports: Ports, onChange: OnMarkerChange, onRead: (user: UserId) => void) {
     this.changes = new MarkerChanges(ports, onChange);
     this.#ports = ports;
     this.#subject = `starling.${ports.space}.read`;
@@ -37,6 +38,7 @@ export class ReadWatchers {
       const user = body['user'] as UserId;
       // This message can overtake the announcement, and the subscribers must not get a cached count.
       onChange(user);
+      onRead(user);
       for (const stream of this.#byViewer.get(user)) stream.push(newItem());
     });
     this.#subscription.catch((error: unknown) => ports.logger.warn({ err: error }, 'could not subscribe to read notifications'));

@@ -109,6 +109,8 @@ export function namedRecipients(
       return ['message', messageTime(event.messageId, time) === time ? event.to : []];
     case 'UserFollowed':
       return ['follow', event.originalTime === undefined && !isChannelId(event.followeeId) ? [event.followeeId] : []];
+    case 'FollowerAccepted':
+      return ['follow', event.notifies ? [event.followerId] : []];
     case 'PostLiked':
     case 'PostReposted':
       return ['reaction', event.originalTime === undefined ? [event.authorId] : []];

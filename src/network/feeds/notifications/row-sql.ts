@@ -5,6 +5,7 @@ import type { PostId } from '../../model/values/post-id.ts';
 import { passesFilters, type FilterCheck } from './new-posts.ts';
 import type { BareRow, ChannelNotice, NotificationKind, NotifyingRecord, RemovalNotice } from './notification.ts';
 import { isMarkedSql, readMarkerSql } from './read-markers.ts';
+import { live } from '../../model/sql/live-schema.ts';
 
 export interface NotificationColumns {
   readonly place: string;
@@ -13,6 +14,7 @@ export interface NotificationColumns {
   readonly notified_post: PostId | null;
   readonly notified_at: string;
   readonly details: Details | null;
+  readonly emoji: string | null;
   readonly is_arrival: boolean;
   readonly read_up_to: string;
   readonly is_marked: boolean;
@@ -24,6 +26,7 @@ interface Details {
   readonly channel?: ChannelNotice;
   readonly removal?: RemovalNotice | null;
   readonly thread?: { readonly id: PostId; readonly place: string };
+  readonly channelId?: UserId;
   /** The recipient has read its post, or marked it by itself. */
   readonly isRead?: boolean;
   readonly isQuiet?: boolean;
@@ -40,6 +43,7 @@ interface Details {
  */
 export const withColumns = (notifications: string): string => `
   select page.place, page.kind, page.post_id as notified_post, page.notified_at, page.details, page.actor,
+    case when page.kind = 'LIKE' then (select emoji from ${live}.likes where (user_id, post_id) = (page.actor, page.post_id)) end as emoji,
     page.kind in ('FOLLOW', 'FOLLOW_REQUEST') and ${isArrival('page.actor', 'page.place')} as is_arrival,
     ${readMarkerSql('wanted.recipient')} as read_up_to, ${isMarkedSql('wanted.recipient', 'page.place')} as is_marked
   from (${notifications}) page`;
@@ -61,6 +65,7 @@ export function toCheckedRow(logId: LogId, recipient: UserId, found: Notificatio
     ...(thread && { thread: { id: thread.id, position: unpackPosition(logId, thread.place) } }),
     createdAt: Number(found.notified_at),
     position: unpackPosition(logId, found.place),
+    emoji: found.emoji,
     isArrival: found.is_arrival,
     read: { upTo: unpackPosition(logId, found.read_up_to), isMarked: isRead ?? found.is_marked },
   };

@@ -9,6 +9,7 @@ import { groupsThreads, matchesFilter, type FilterSql } from './filter.ts';
 import { moderationKinds } from './notification.ts';
 import { ofPost } from './source.ts';
 import { wasNotifiedAt } from './table.ts';
+import { isReplacedByThread } from './of-threads.ts';
 
 // The rules that concern several sources, as SQL conditions on the candidate `event`.
 
@@ -26,7 +27,9 @@ export const passesRulesOfActor = (recipient: UserSql, filter: FilterSql, isActo
  * A reply or quote that also mentions the recipient counts only as that, unless `THREAD` has taken its place. A new post's muted words are
  * left to its `FilterCheck`.
  */
-const passesRulesOfPost = (recipient: UserSql, filter: FilterSql): string => `${canBeNotifiedOf(recipient, 'post')}
+const passesRulesOfPost = (recipient: UserSql, filter: FilterSql): string => `
+  not (event.kind in ('REPLY', 'CONVERSATION') and ${groupsThreads(filter)} and ${isReplacedByThread(recipient)})
+  and ${canBeNotifiedOf(recipient, 'post')}
   and not (event.kind = 'MENTION' and (${recipient} = post.author_id or ${wasNotifiedAt(recipient, 'event.place', groupsThreads(filter))}
     or (${recipient} = post.parent_author_id and (post.channel_id is null or not ${groupsThreads(filter)})) is true))
   and (event.kind in ('EDIT', 'POLL') or not ${hadLeftThread(recipient, 'post.id', 'event.place')})

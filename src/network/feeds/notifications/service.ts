@@ -9,17 +9,14 @@ import type { Context } from '../../model/context.ts';
 import { waitForAtLeast, type AtLeast } from '../../model/read-your-writes.ts';
 import type { Result } from '../../model/result.ts';
 import type { NotificationItem } from '../timelines/subscriptions/items.ts';
-import { readPage, readUnreadCount } from './cached-reads.ts';
-import { findNotifications, readNotifications } from './queries.ts';
-import type { NotificationFilter, ReactionGroup } from './filter.ts';
-import { isGroup } from './group.ts';
-import { findGroupBounds, findSkippingBound, summarizeGroups, type Bounds, type GroupSummary } from './group-queries.ts';
-import { selectedKinds, type KindSelection, type NotificationList, type NotificationRow } from './notification.ts';
+import { readCachedCount, readPage } from './cached-reads.ts';
+import { findNotifications, readNotificationCount, readNotifications } from './queries.ts';
+import type { NotificationFilter } from './filter.ts';
+import { groupKeyOf, isTimelessKey } from './groups/rule.ts';
+import { selectedKinds, unreadMax, type KindSelection, type NotificationList, type NotificationRow } from './notification.ts';
 import { changeRelationship, type OtherUserInput, type RelationshipResult } from '../../graph/relationships/service.ts';
 import type { ReadState } from './read-markers.ts';
-
-/** The unread count is capped at this number. */
-const unreadMax = 100;
+import type { UserId } from '../../../events/ids.ts';
 
 const notificationIdPattern = /^(\d{18})-(.+)$/;
 
@@ -52,26 +49,18 @@ export async function getNotification({ services, viewerId }: Context, id: strin
   const { database, logId } = services;
   const range = { take: 'first', count: 1, after: shifted(position, 1), before: shifted(position, -1), isOneWay: true } as const;
   const { rows } = await readNotifications(database, logId, viewerId, range, { includesStrangers: true });
-  if (rows[0]) return rows[0];
-  // A list has only the latest notification of a thread.
-  return (await findNotifications(database, logId, [{ recipient: viewerId, position, groupThreads: true }])).notifications[0] ?? null;
+  return rows[0] ?? findInThread({ services }, viewerId, position);
 }
 
-export function getGroupSummaries(
-  context: Context,
-  groups: readonly ReactionGroup[],
-  page: Bounds,
-  filter: NotificationFilter,
-): Promise<(GroupSummary | undefined)[]> {
-  return summarizeGroups(context.services.database, context.services.logId, viewerOf(context), groups, page, filter);
-}
-
-export function getSkippingBound(context: Context, kinds: readonly ReactionGroup['kind'][], range: PageRange): Promise<Position | null> {
-  return findSkippingBound(context.services.database, context.services.logId, viewerOf(context), kinds, range);
-}
-
-export function getGroupBounds(context: Context, group: ReactionGroup): Promise<Required<Bounds> | undefined> {
-  return findGroupBounds(context.services.database, context.services.logId, viewerOf(context), group);
+/** A list has only the latest notification of a thread. */
+async function findInThread(
+  { services }: Pick<Context, 'services'>,
+  recipient: UserId,
+  position: Position,
+): Promise<NotificationRow | null> {
+  return (
+    (await findNotifications(services.database, services.logId, [{ recipient, position, groupThreads: true }])).notifications[0] ?? null
+  );
 }
 
 /** Exempts a user from the viewer's setting `strangersApart`, without following them. */
@@ -80,9 +69,10 @@ export function acceptNotificationSender(context: Context, input: OtherUserInput
 }
 
 export async function countUnreadNotifications(context: Context, { atLeast, ...selection }: ListSelection & AtLeast): Promise<number> {
-  viewerOf(context);
+  const viewerId = viewerOf(context);
   await waitForAtLeast(context, ['network'], atLeast);
-  return readUnreadCount(context, unreadMax, toSelection(selection));
+  const wanted = toSelection(selection);
+  return readCachedCount(context, wanted, (read) => readNotificationCount(context.services.database, viewerId, read, unreadMax, wanted));
 }
 
 export function watchNotifications(context: Context, args: ResumeArguments & KindSelection): LiveStream<NotificationItem> {
@@ -114,12 +104,14 @@ export async function markNotificationRead(context: Context, id: string): Promis
   if (!notificationIdPattern.test(id)) throw badUserInput('"id" must be the id of a notification.');
   const notification = await getNotification(context, id);
   if (notification === null) return { ok: true };
-  await readMarkers.add(viewerId, notification.position);
+  const mayBeInThread = notification.kind === 'REPLY' || notification.kind === 'CONVERSATION';
+  const grouped = (mayBeInThread && (await findInThread(context, viewerId, notification.position))) || notification;
+  await readMarkers.add(viewerId, notification.position, groupKeyOf(grouped));
   await readWatchers.publish(viewerId);
   return { ok: true };
 }
 
 function checkGroups(groups: readonly string[]): readonly string[] {
-  if (groups.length <= limits.pageSizeMax && groups.every(isGroup)) return groups;
+  if (groups.length <= limits.pageSizeMax && groups.every(isTimelessKey)) return groups;
   throw badUserInput(`"exceptGroups" can have at most ${limits.pageSizeMax} values of Notification.group.`);
 }

@@ -10,7 +10,7 @@ import type { NotificationKind } from './notification.ts';
 export interface Source {
   readonly kinds: readonly NotificationKind[];
   /** A cheap condition that holds whenever `rows` is not empty. */
-  hasRows(scope: Omit<SourceScope, 'nearest'>): string;
+  hasRows(scope: Pick<SourceScope, 'recipient' | 'filter'>): string;
   /**
    * Selects `place`, `kind`, `actor`, `post_id` and `notified_at`, and any columns that the other functions need. An index must have the
    * rows in the order of `place`. To combine several such lists, restrict each with `nearest`.
@@ -27,6 +27,8 @@ export interface SourceScope {
   readonly filter: Pick<FilterSql, 'kinds' | 'actor' | 'excluded'>;
   /** Restricts a query to the rows that the page needs next, and puts it in parentheses. */
   readonly nearest: (rows: string) => string;
+  /** The same for rows whose notifications may be listed one position lower. */
+  readonly nearestOrAbove: (rows: string) => string;
 }
 
 /** Reads a table of several kinds without passing over unwanted ones. It needs an index on (recipient, kind, place). */

@@ -14,7 +14,7 @@ export function selectCommon(scope: SourceScope): string {
   const { recipient, filter, nearest } = scope;
   const parts = `case when chosen.kind in ('REPLY', 'CONVERSATION') and not ${groupsThreads(filter)} then '{f,t}' else '{f}' end::boolean[]`;
   return `select found.* from (select chosen.kind, unnest(${parts}) as is_channel_reply from unnest(${filter.kinds}) chosen (kind)
-        where chosen.kind = any('{${storedKinds.join()}}') and ${filter.actor} is null) part
+        where chosen.kind = any('{${storedKinds.join()}}') and ${filter.actor} is null and (${filter.excluded} ? chosen.kind) is not true) part
       cross join lateral ${nearest(`${selectStored(recipient)} and (kind, is_channel_reply) = (part.kind, part.is_channel_reply)`)} found
     union all ${nearest(`select place, 'MENTION', mentioned_by, post_id, mentioned_at, true, null::json from ${live}.mentions
       where ${isMentionOf(recipient)} and not silent and 'MENTION' = any(${filter.kinds})`)}`;

@@ -7,17 +7,23 @@ import { isSilent } from '../../content/posts/details.ts';
 import { isChannelId } from '../../model/values/channel.ts';
 import { hasNoPost } from '../../model/declarations/post-removal.ts';
 import { ifFollowersOnly } from '../../content/narrowing/events.ts';
+import { periodSql } from './groups/rule.ts';
 
 /** An SQL condition. A like or repost refers to the recipient's own post, and a follow has no post. */
 const isAboutActorsPost = `kind not in ('FOLLOW', 'LIKE', 'REPOST')`;
 
-/** An SQL condition: the post at `place` has notified the recipient as a reply or quote. `groupsThreads` is a condition too. */
-export const wasNotifiedAt = (
-  recipient: string,
-  place: string,
-  groupsThreads = 'false',
-): string => `exists (select from ${live}.notifications notified
-  where (notified.place, notified.recipient) = (${place}, ${recipient}) and ${isAboutActorsPost} and not (is_channel_reply and ${groupsThreads}) offset 0)`;
+/** A table and a condition for the row `notified`: the post at `place` has notified the recipient as a reply or quote. */
+export const selectNotified = (recipient: string, place: string): string =>
+  `${live}.notifications notified where (notified.place, notified.recipient) = (${place}, ${recipient}) and ${isAboutActorsPost}`;
+
+/** `selectNotified` as an SQL condition. `groupsThreads` is a condition too. */
+export const wasNotifiedAt = (recipient: string, place: string, groupsThreads = 'false'): string =>
+  `exists (select from ${selectNotified(recipient, place)} and not (is_channel_reply and ${groupsThreads}) offset 0)`;
+
+/** What the members of a group of reactions have in common, besides the recipient and the kind. */
+export const reactionColumns = { period: periodSql('notified_at'), subject: `(case when kind = 'FOLLOW' then recipient else about end)` };
+
+export const isReaction = `kind in ('FOLLOW', 'LIKE', 'REPOST')`;
 
 const keyOf = (recipient: UserId, kind: string, actor: UserId, about: string) => ({ recipient, kind, actor, about });
 
@@ -46,6 +52,7 @@ export const notifications = readModelTable({
   uniqueIndexes: { notifications_by_kind: '(recipient, kind, is_channel_reply, place)' },
   indexes: {
     notifications_about: '(about)',
+    notifications_by_group: `(recipient, kind, ${reactionColumns.period}, ${reactionColumns.subject}, place) where ${isReaction}`,
     notifications_undone: '(actor) where undone',
     // Tells whether a post has notified a user, because it must not notify them again in another way.
     notifications_of_posts: `(place, recipient) include (is_channel_reply) where ${isAboutActorsPost}`,

@@ -10,13 +10,14 @@ import { findNotificationWarning } from '../../graph/filters/queries.ts';
 import type { PostRow } from '../../model/rows/post-row.ts';
 import type { PushMessage } from '../../model/ports/push-notifier.ts';
 import { countNotifications, findNotifications } from '../notifications/queries.ts';
-import { isUnread, type NotificationRow } from '../notifications/notification.ts';
+import { isUnread, unreadMax, type NotificationRow } from '../notifications/notification.ts';
 import type { ReadMarkers } from '../notifications/read-markers.ts';
 import { describeChannelNotification } from '../notifications/of-channels/message.ts';
 import type { Payload } from './send.ts';
 import type { Subscription } from './subscriptions.ts';
 import { displayTextOf } from '../../content/posts/presentation.ts';
 import type { NumericIds } from '../../../events/numeric-ids.ts';
+import { countNewGroups } from '../notifications/groups/queries.ts';
 
 export interface Reads {
   readonly database: Queryable;
@@ -24,7 +25,6 @@ export interface Reads {
   readonly numericIds: NumericIds;
 }
 
-const unreadMax = 100;
 const titles = { MENTION: 'push.mention', QUOTE: 'push.quote', POST: 'followOptions.posted' } as const;
 /** A code point takes at most 6 bytes in JSON, and push services accept payloads of up to 4,096 bytes. */
 const [titleCodePointsMax, bodyCodePointsMax] = [120, 300];
@@ -66,14 +66,16 @@ export async function buildPushMessage(
   return { ...message, path, tag: thread, unread: await unread() };
 }
 
-/** The number for the app's badge. */
+/** The number for the app's badge. A device that groups threads gets the same as from `unreadNotificationGroups`. */
 export async function countUnread(
   { database, readMarkers }: Pick<Reads, 'database' | 'readMarkers'>,
   recipient: UserId,
   { channels = false, threads }: { readonly channels?: boolean | undefined; readonly threads?: boolean | undefined },
 ): Promise<number> {
-  const inclusions = { includeChannels: channels, includeModeration: channels, groupThreads: threads };
-  return countNotifications(database, recipient, await readMarkers.find(recipient), unreadMax, inclusions);
+  const read = await readMarkers.find(recipient);
+  if (!threads) return countNotifications(database, recipient, read, unreadMax, { includeChannels: channels, includeModeration: channels });
+  const list = { database, logId: read.upTo.logId, recipient, filter: { groupThreads: true } };
+  return (await countNewGroups(list, read, unreadMax)).count;
 }
 
 /** The page of the first post opens at the first new reply. That of a reply would hide the others. */

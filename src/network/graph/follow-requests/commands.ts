@@ -15,18 +15,29 @@ const changeLock = defineCommand('ChangeLock', {
     locked === state.locked ? accept() : accept({ type: locked ? 'AccountLocked' : 'AccountUnlocked' }),
 });
 
-/** Followers are not part of the actor state. Each command therefore appends an event, whose effect depends on the order of the log. */
-// oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- the inferred return type uses it
-function followerCommand<const Type extends string>(type: Type, event: 'FollowerAccepted' | 'FollowerRemoved') {
-  return defineCommand(type, {
-    format: 6,
-    fields: { followerId: field.userId, byOperator: field.flag },
-    fingerprint: ['followerId'],
-    conflictKey: ({ followerId }) => followerId,
-    decide: ({ followerId }, { userId }: ActorState) =>
-      followerId === userId ? reject('cannot-follow-self') : accept({ type: event, followerId }),
-  });
-}
+// Followers are not part of the actor state. Each command therefore appends an event, whose effect depends on the order of the log.
+
+const followerFields = { followerId: field.userId, byOperator: field.flag };
+
+const acceptFollower = defineCommand('AcceptFollower', {
+  format: 6,
+  requiredFormat: ({ notifies }) => notifies && 11,
+  fields: { ...followerFields, notifies: field.flag },
+  fingerprint: ['followerId'],
+  conflictKey: ({ followerId }) => followerId,
+  decide: ({ followerId, notifies }, { userId }: ActorState) =>
+    followerId === userId ? reject('cannot-follow-self') : accept({ type: 'FollowerAccepted', followerId, ...(notifies && { notifies }) }),
+});
+
+const removeFollower = defineCommand('RemoveFollower', {
+  rateLimit: 'own-counter',
+  format: 6,
+  fields: followerFields,
+  fingerprint: ['followerId'],
+  conflictKey: ({ followerId }) => followerId,
+  decide: ({ followerId }, { userId }: ActorState) =>
+    followerId === userId ? reject('cannot-follow-self') : accept({ type: 'FollowerRemoved', followerId }),
+});
 
 const handlers: EventHandlers<LockState> = {
   AccountLocked: (state) => (state.locked = true),
@@ -36,10 +47,6 @@ const handlers: EventHandlers<LockState> = {
 export const followRequestCommands = {
   initial: { locked: false } as LockState,
   rejections: [],
-  commands: [
-    changeLock,
-    followerCommand('AcceptFollower', 'FollowerAccepted'),
-    { ...followerCommand('RemoveFollower', 'FollowerRemoved'), rateLimit: 'own-counter' },
-  ],
+  commands: [changeLock, acceptFollower, removeFollower],
   handlers,
 } as const;

@@ -17,9 +17,9 @@ export function toEffectiveFollows<Enriched extends LoggedEvent>(
   const toFollow = (follower: UserId): Enriched => ({ ...enriched, user: follower, event: { type: 'UserFollowed', followeeId: user } });
   switch (event.type) {
     case 'UserFollowed':
-      return newFollowers.length > 0 ? enriched : { ...enriched, event: { type: 'CommandNoted' }, request: event };
+      return newFollowers.length > 0 ? enriched : { ...enriched, event: { type: 'CommandNoted' }, logged: { event, user } };
     case 'FollowerAccepted':
-      return newFollowers.map(toFollow);
+      return newFollowers.map((follower) => ({ ...toFollow(follower), logged: { event, user } }));
     case 'AccountUnlocked':
       return [enriched, ...newFollowers.map(toFollow)];
     case 'FollowerRemoved':

@@ -27,20 +27,28 @@ export const followRequestEvents = {
     ifLost: 'harmless',
   }),
   /** Has no effect unless a request is pending. */
-  FollowerAccepted: defineEvent('FollowerAccepted', {
-    generation: 4,
-    fields: { followerId: field.userId },
-    affects: ['cache', 'subscriptions'],
-    // Only a channel checks that a request is pending, so only there does this show that a removed follower is back.
-    ifUndone: inChannel(keepShutOut, 'harmless'),
-    ifLost: {
-      recreate: [
-        // Otherwise a channel whose creation was lost would have a manager who is no member.
-        `${addedRows('follows', 'followee as owner, follower as "followerId"')}
+  FollowerAccepted: withAddedField(
+    4,
+    defineEvent('FollowerAccepted', {
+      version: 2,
+      generation: 9,
+      fields: {
+        followerId: field.userId,
+        /** A person has decided on a pending request, as opposed to a server or an import. */
+        notifies: field.flag,
+      },
+      affects: ['cache', 'subscriptions'],
+      // Only a channel checks that a request is pending, so only there does this show that a removed follower is back.
+      ifUndone: inChannel(keepShutOut, 'harmless'),
+      ifLost: {
+        recreate: [
+          // Otherwise a channel whose creation was lost would have a manager who is no member.
+          `${addedRows('follows', 'followee as owner, follower as "followerId"')}
           except (select followee, follower from live.follows except select followee, follower from rebuilt.follow_requests)`,
-      ],
-    },
-  }),
+        ],
+      },
+    }),
+  ),
   /** Removes a follower or declines a request. */
   FollowerRemoved: withAddedField(
     4,

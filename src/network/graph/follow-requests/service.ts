@@ -4,6 +4,8 @@ import type { Context } from '../../model/context.ts';
 import { findUserId } from '../../model/lookups.ts';
 import { toResult, type IdempotentInput, type Result } from '../../model/result.ts';
 import { changeRelationship, type OtherUserInput, type RelationshipResult } from '../relationships/service.ts';
+import type { UserId } from '../../../events/ids.ts';
+import { viewerOf } from '../../../gateway/context.ts';
 
 /** A locked (private) account approves its followers. Unlocking it accepts all pending requests. */
 export async function setAccountLocked(
@@ -14,10 +16,24 @@ export async function setAccountLocked(
 }
 
 export async function acceptFollower(context: Context, input: OtherUserInput): Promise<RelationshipResult> {
-  return waitUntilApplied(
-    context,
-    await changeRelationship(context, input, (followerId) => ({ type: 'AcceptFollower', followerId }), findUserId),
-  );
+  const commandFor = async (followerId: UserId) =>
+    ({ type: 'AcceptFollower', followerId, ...((await isAwaited(context, followerId)) && { notifies: true as const }) }) as const;
+  return waitUntilApplied(context, await changeRelationship(context, input, commandFor, findUserId));
+}
+
+/** The event generation in which an acceptance can notify. */
+const approvalNoticeGeneration = 9;
+
+/** Whether a local user waits for this decision. Another server accepts at once, unless its user approves each follower. */
+async function isAwaited(context: Context, followerId: UserId): Promise<boolean> {
+  const { loaders, services } = context;
+  if (!services.cluster.understands(approvalNoticeGeneration)) return false;
+  const [viewer, follower, { requestedBy }] = await Promise.all([
+    loaders.users.load(viewerOf(context)),
+    loaders.users.load(followerId),
+    loaders.relations.load(followerId),
+  ]);
+  return requestedBy && !follower?.remote && (!viewer?.remote || viewer.remote.locked === true);
 }
 
 /** Also declines a follow request. */

@@ -28,13 +28,13 @@ export type ChangeRelationship = (context: Context, input: OtherUserInput) => Pr
 export async function changeRelationship(
   context: Context,
   { handle, commandId }: OtherUserInput,
-  commandFor: (otherId: UserId) => Command,
+  commandFor: (otherId: UserId) => MaybePromise<Command>,
   find = findActiveOrSuspended,
 ): Promise<RelationshipResult> {
   viewerOf(context);
   const otherId = await find(handle, context);
   if (otherId === undefined) return fail('user-not-found', 'handle');
-  return toResult(await sendCommand(context, commandFor(otherId), commandId), 'handle', { otherId });
+  return toResult(await sendCommand(context, await commandFor(otherId), commandId), 'handle', { otherId });
 }
 
 /** Always false for an anonymous viewer. */

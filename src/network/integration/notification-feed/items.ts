@@ -5,6 +5,7 @@ import { toIsoTime } from '../../../platform/iso-time.ts';
 import { Semaphore } from '../../../platform/semaphore.ts';
 import { type Queryable, plainArray } from '../../../projections/postgres/database.ts';
 import {
+  emojiOf,
   isUnread,
   notificationId,
   type NotificationKind,
@@ -20,6 +21,7 @@ import { decodeData, type Data } from '../../model/values/data.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import { isInactive } from '../../visibility/accounts-sql.ts';
 import { formatPosition, comparePositions } from '../../../events/position.ts';
+import type { CurrentSettings } from '../../model/settings/current-settings.ts';
 
 /** The public form of a notification, without its cursor. client/src/notifications.ts describes the fields. */
 export interface FeedNotification {
@@ -33,6 +35,8 @@ export interface FeedNotification {
   readonly postId: string | null;
   readonly conversationId: string | null;
   readonly record: { readonly collection: string; readonly key: string; readonly data: Data | null } | null;
+  /** Present only for a like. */
+  readonly emoji?: string;
   /** Present only for the kinds about channels. */
   readonly channel?: { readonly id: UserId; readonly externalId: string | null; readonly name: string; readonly reason: string | null };
   /** Present only for the removal of a post. */
@@ -42,9 +46,10 @@ export interface FeedNotification {
 export interface ItemPorts {
   readonly database: Queryable;
   readonly numericIds: NumericIds;
+  readonly settings: CurrentSettings;
 }
 
-type Found = Pick<FeedNotification, 'kind' | 'notificationId' | 'postId' | 'conversationId' | 'record' | 'removal'> &
+type Found = Pick<FeedNotification, 'kind' | 'notificationId' | 'postId' | 'conversationId' | 'record' | 'emoji' | 'removal'> &
   Pick<NotificationRow, 'actor' | 'channel'>;
 
 /** Each message needs its own queries, which must leave connections for other requests. */
@@ -116,7 +121,7 @@ async function findExternalIds(db: Queryable, ids: readonly UserId[]): Promise<M
   return new Map(rows.map(({ user_id, external_id }) => [user_id, external_id]));
 }
 
-async function loadNotifications({ database, numericIds }: ItemPorts, candidates: readonly Candidate[]) {
+async function loadNotifications({ database, numericIds, settings }: ItemPorts, candidates: readonly Candidate[]) {
   const found = new Map<Candidate, Found | undefined>();
   const last = candidates.at(-1)?.cause.position;
   if (last === undefined) return found;
@@ -129,6 +134,7 @@ async function loadNotifications({ database, numericIds }: ItemPorts, candidates
     if (row === null || row.isQuiet || (row.seriesId && !isUnread(row))) continue;
     const { kind, actor, postId, channel, removal } = row;
     const record = row.record ? { ...row.record, data: decodeData(row.record.data) } : null;
+    const emoji = emojiOf(settings, row);
     found.set(candidates[index]!, {
       kind,
       actor,
@@ -136,6 +142,7 @@ async function loadNotifications({ database, numericIds }: ItemPorts, candidates
       postId,
       conversationId: null,
       record,
+      ...(emoji && { emoji }),
       ...(channel && { channel }),
       ...(removal && { removal }),
     });

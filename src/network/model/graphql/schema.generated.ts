@@ -68,7 +68,7 @@ export type MemberState = 'ACTIVE' | 'LIMITED' | 'SUSPENDED';
 
 export type NotificationFilter = 'MENTIONS' | 'STRANGERS';
 
-export type NotificationKind = 'FOLLOW' | 'FOLLOW_REQUEST' | 'MENTION' | 'REPLY' | 'CONVERSATION' | 'REPOST' | 'LIKE' | 'QUOTE' | 'EDIT' | 'POLL' | 'POST' | 'THREAD' | 'RECORD' | 'CHANNEL_INVITATION' | 'CHANNEL_INVITATION_ACCEPTED' | 'CHANNEL_INVITATION_DECLINED' | 'CHANNEL_REQUEST' | 'CHANNEL_REQUEST_APPROVED' | 'CHANNEL_REQUEST_DECLINED' | 'CHANNEL_POST_REMOVED' | 'CHANNEL_MANAGER_APPOINTED' | 'POST_REMOVED' | 'POST_RESTORED' | 'OWNERSHIP_TRANSFERRED' | 'JOINED_BY_LINK';
+export type NotificationKind = 'FOLLOW' | 'FOLLOW_REQUEST' | 'FOLLOW_ACCEPTED' | 'MENTION' | 'REPLY' | 'CONVERSATION' | 'REPOST' | 'LIKE' | 'QUOTE' | 'EDIT' | 'POLL' | 'POST' | 'THREAD' | 'RECORD' | 'CHANNEL_INVITATION' | 'CHANNEL_INVITATION_ACCEPTED' | 'CHANNEL_INVITATION_DECLINED' | 'CHANNEL_REQUEST' | 'CHANNEL_REQUEST_APPROVED' | 'CHANNEL_REQUEST_DECLINED' | 'CHANNEL_POST_REMOVED' | 'CHANNEL_MANAGER_APPOINTED' | 'POST_REMOVED' | 'POST_RESTORED' | 'OWNERSHIP_TRANSFERRED' | 'JOINED_BY_LINK';
 
 export type PlaybackType = 'VIDEO' | 'AUDIO';
 
@@ -1999,7 +1999,9 @@ export interface ObjectTypes {
     readonly actor: Source<'User'>;
     readonly channel?: Source<'Channel'> | null;
     readonly createdAt: number;
+    readonly emoji?: string | null;
     readonly group?: string | null;
+    readonly groupId: string;
     readonly id: string;
     readonly isNew: boolean;
     readonly isNewMember: boolean;
@@ -2009,6 +2011,10 @@ export interface ObjectTypes {
     readonly removal?: Source<'ChannelPostRemoval'> | null;
     readonly thread?: Source<'ThreadActivity'> | null;
   };
+  NotificationChange: {
+    readonly position: Position;
+    readonly unreadGroups: number;
+  };
   NotificationConnection: {
     readonly edges: ReadonlyArray<Source<'NotificationEdge'>>;
     readonly pageInfo: Source<'PageInfo'>;
@@ -2016,6 +2022,23 @@ export interface ObjectTypes {
   NotificationEdge: {
     readonly cursor: string;
     readonly node: Source<'Notification'>;
+  };
+  NotificationGroup: {
+    readonly actorCount: number;
+    readonly actors: ReadonlyArray<Source<'User'>>;
+    readonly count: number;
+    readonly id: string;
+    readonly isCountCapped: boolean;
+    readonly isNew: boolean;
+    readonly latest: Source<'Notification'>;
+  };
+  NotificationGroupConnection: {
+    readonly edges: ReadonlyArray<Source<'NotificationGroupEdge'>>;
+    readonly pageInfo: Source<'PageInfo'>;
+  };
+  NotificationGroupEdge: {
+    readonly cursor: string;
+    readonly node: Source<'NotificationGroup'>;
   };
   NotificationRecord: {
     readonly collection: string;
@@ -2284,6 +2307,7 @@ export interface ObjectTypes {
     readonly mutedUsers: Source<'UserConnection'>;
     readonly mutedWords: ReadonlyArray<Source<'MutedWord'>>;
     readonly node?: Node | null;
+    readonly notificationGroups: Source<'NotificationGroupConnection'>;
     readonly notifications: Source<'NotificationConnection'>;
     readonly notificationsReadUpTo: Position;
     readonly ownChannelPosts: Source<'PostConnection'>;
@@ -2320,6 +2344,7 @@ export interface ObjectTypes {
     readonly trendingPosts: ReadonlyArray<Source<'Post'>>;
     readonly unconfirmedEmail?: Source<'Email'> | null;
     readonly unreadConversations: number;
+    readonly unreadNotificationGroups: number;
     readonly unreadNotifications: number;
     readonly unreadStanding: number;
     readonly uploadLimits: Source<'UploadLimits'>;
@@ -2593,6 +2618,7 @@ export interface ObjectTypes {
     readonly homeTimelineChanges: TimelineChange;
     readonly listTimeline: Source<'PostEdge'>;
     readonly messageChanges: Source<'MessageChange'>;
+    readonly notificationChanges: Source<'NotificationChange'>;
     readonly notifications: Source<'NotificationEdge'>;
     readonly postChanges: Source<'Post'>;
     readonly postStates: ReadonlyArray<Source<'PostState'>>;
@@ -3454,6 +3480,13 @@ export interface FieldArguments {
   'Notification.isNew': {
     readonly since?: Position | null;
   };
+  'NotificationChange.unreadGroups': {
+    readonly only?: NotificationFilter | null;
+    readonly kinds?: ReadonlyArray<NotificationKind> | null;
+  };
+  'NotificationGroup.isNew': {
+    readonly since?: Position | null;
+  };
   'Post.edits': {
     readonly first: number | null;
   };
@@ -3669,6 +3702,14 @@ export interface FieldArguments {
     readonly id: string;
     readonly atLeast?: Position | null;
   };
+  'Query.notificationGroups': {
+    readonly first?: number | null;
+    readonly after?: string | null;
+    readonly before?: string | null;
+    readonly atLeast?: Position | null;
+    readonly only?: NotificationFilter | null;
+    readonly kinds?: ReadonlyArray<NotificationKind> | null;
+  };
   'Query.notifications': {
     readonly first?: number | null;
     readonly after?: string | null;
@@ -3809,6 +3850,11 @@ export interface FieldArguments {
   'Query.unreadConversations': {
     readonly requests: boolean | null;
     readonly atLeast?: Position | null;
+  };
+  'Query.unreadNotificationGroups': {
+    readonly atLeast?: Position | null;
+    readonly only?: NotificationFilter | null;
+    readonly kinds?: ReadonlyArray<NotificationKind> | null;
   };
   'Query.unreadNotifications': {
     readonly only?: NotificationFilter | null;

@@ -74,7 +74,7 @@ test('clients that do not ask for threads get what they always got', async () =>
   await act(ann, 'followThread', thread);
   const [url] = site.system.urls;
   const { next } = await readNotificationPage(url, 'after=now');
-  const devices = [await subscribeDevice(manager, {}), await subscribeDevice(ann, {})];
+  const devices = [await subscribeDevice(manager, { threads: false }), await subscribeDevice(ann, { threads: false })];
   const { position } = (await manager.ask('{ notifications { pageInfo { position } } }')).notifications.pageInfo;
   const listen = (user: Member, more: string) =>
     user.listen<Entry>(`notifications(since: "${position}" ${more}) { node { kind isNew post { text } } }`);
@@ -124,7 +124,7 @@ test('a mention notifies by itself, also after unfollowing, and muting silences 
   const mention = `@${ann.handle} look`;
   await reply(ben, 'one', thread);
   await reply(ben, mention, thread);
-  expect(await listOf(ann)).toEqual([`MENTION ${mention}`]);
+  expect(await listOf(ann)).toEqual([`MENTION ${mention}`, 'THREAD one']);
   await act(ann, 'unfollowThread', thread);
   await reply(ben, mention, thread);
   const mentions = [`MENTION ${mention}`, `MENTION ${mention}`];

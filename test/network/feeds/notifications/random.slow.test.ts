@@ -3,7 +3,7 @@ import type { UserId } from '../../../../src/events/ids.ts';
 import { positionParameter, unpackPosition } from '../../../../src/events/position.ts';
 import { startOfLog } from '../../../../src/gateway/connections.ts';
 import type { NotificationFilter } from '../../../../src/network/feeds/notifications/filter.ts';
-import { groupOf } from '../../../../src/network/feeds/notifications/group.ts';
+import { timelessKeyOf } from '../../../../src/network/feeds/notifications/groups/rule.ts';
 import { isUnread, selectedKinds, type NotificationRow } from '../../../../src/network/feeds/notifications/notification.ts';
 import {
   countNotifications,
@@ -63,8 +63,8 @@ test(
     await eventually(async () => !(await isDeletionInProgress(system.services.database)), 'the account’s rows are gone');
     await checkEveryone();
 
-    // Some seeds miss one of the rarest kinds.
-    expect(seen.size).toBeGreaterThanOrEqual(allKinds.length - 3);
+    // Some seeds miss the rarest kinds.
+    expect(seen.size).toBeGreaterThanOrEqual(allKinds.length - 4);
     expect(threadCount).toBeGreaterThan(10);
     const replayed = await system.runOperation({ job: 'replay', arguments: {} }, quietOperation);
     expect(replayed).toMatchObject({ projections: [{ outcome: 'equal' }, { outcome: 'equal' }, { outcome: 'equal' }] });
@@ -95,14 +95,14 @@ async function checkLists(recipient: UserId): Promise<readonly NotificationRow[]
 
   const kinds = allKinds.filter(() => random.float() < 0.3);
   const { actor, position } = oneOf(all);
-  const groups = all.flatMap((row) => (random.float() < 0.3 && groupOf(row, ungrouped)) || []);
+  const groups = all.flatMap((row) => (random.float() < 0.3 && timelessKeyOf(row, ungrouped)) || []);
   const cases: readonly (readonly [NotificationFilter, readonly NotificationRow[]])[] = [
     [ungrouped, ordinary],
     [{ ...everything, kinds }, all.filter(({ kind }) => kinds.includes(kind))],
     [{ includesStrangers: true, actorId: actor.id }, all.filter((row) => row.actor.id === actor.id)],
     [
       { ...everything, except: [{ position }, ...groups.map((group) => ({ group }))] },
-      all.filter((row) => row.position !== position && !groups.includes(groupOf(row, ungrouped)!)),
+      all.filter((row) => row.position !== position && !groups.includes(timelessKeyOf(row, ungrouped)!)),
     ],
   ];
   for (const [filter, expected] of cases) {

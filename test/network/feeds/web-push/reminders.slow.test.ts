@@ -17,7 +17,7 @@ type Device = Awaited<ReturnType<typeof subscribe>>;
 const reply = (user: Member, text: string, { id }: Post) => user.post(text, { inReplyTo: id });
 const pathOf = ({ url }: { readonly url: string }) => new URL(url).pathname.slice(1);
 
-async function subscribe(user: Member, more: object = { threads: true }) {
+async function subscribe(user: Member, more: object = {}) {
   const device = await watchPushes(pushService, user, await join(), more);
   // The device may still get what was posted just before it subscribed.
   await device.messages();
@@ -92,7 +92,7 @@ test('the notification feed omits the posts that were read before its consumer g
 
 test('a busy channel alerts once and its managers always, and reading a post reads its notification', async () => {
   const { manager, ann, ben, post } = await openClub('INVITATION');
-  const [pushes, olderPushes] = [(await subscribe(ann)).bodies, (await subscribe(manager, {})).bodies];
+  const [pushes, olderPushes] = [(await subscribe(ann)).bodies, (await subscribe(manager, { threads: false })).bodies];
   await post(ben, 'one');
   expect(await pushes()).toEqual(['one']);
   for (const [author, text] of [
@@ -260,12 +260,12 @@ test.each<[string, (club: Club, thread: Post) => Promise<unknown>]>([
   expect(await bodiesAfter(60, ...devices)).toEqual([[], ['We vote tonight']]);
 });
 
-test('other threads remind neither the members of an open channel, nor a device that has not asked for threads or replies', async () => {
+test('other threads remind neither the members of an open channel, nor a device that has turned off threads or replies', async () => {
   const [open, closed] = [await openClub('OPEN', 'notifyDefault: ON'), await openClub('INVITATION')];
   const threads = [await open.post(open.ben, 'open'), await closed.post(closed.ben, 'closed')] as const;
   const devices = [
     await subscribe(open.ann),
-    await subscribe(closed.ann, {}),
+    await subscribe(closed.ann, { threads: false }),
     await subscribe(closed.manager, { threads: true, answers: false }),
   ];
   await reply(open.ben, 'one', threads[0]);

@@ -29,6 +29,7 @@ test('the feed has what users see in their own lists, with the ids of the produc
     ['POST', jose.id],
   ]);
   expect(items[1]).toEqual({
+    emoji: '❤️',
     id: expect.any(String),
     kind: 'LIKE',
     time: expect.stringMatching(/Z$/),

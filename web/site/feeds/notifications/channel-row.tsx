@@ -9,15 +9,13 @@ import { UserAvatar } from '../../components/user-avatar.tsx';
 import { isMutedOrBlocked } from '../../model/users.ts';
 import { isViewer } from '../../model/viewer.ts';
 import { cardLinkProps } from '../../navigation/router.ts';
-import type { Notification } from './live.ts';
+import type { NotificationGroup } from './operations.generated.ts';
 
 /** An invitation, a request to join, the answer to either, the use of a link, a new role, or the removal of the viewer's post. */
-export function ChannelNotificationRow({
-  notification: { kind, actor, channel, removal, createdAt },
-}: {
-  readonly notification: Notification;
-}) {
-  if (isMutedOrBlocked(actor.handle)) return null;
+export function ChannelNotificationRow({ group: { actors, latest } }: { readonly group: NotificationGroup }) {
+  const { kind, channel, removal, createdAt } = latest;
+  const [actor] = actors;
+  if (!actor || isMutedOrBlocked(actor.handle)) return null;
   // Where the managers stay unnamed, the viewer is given as the actor.
   const isNamed = !isViewer(actor.handle);
   const text = channel ? channelNotificationMessage(kind as DescribedKind, isNamed) : 'removals.removedNotice';

@@ -1,39 +1,55 @@
 import { computed } from '@preact/signals';
-import { groupNotifications } from './group.ts';
-import { liveNotifications, isPostNotification, storeNotification, type NotificationEdge } from './live.ts';
+import { execute } from '../../../base/api.ts';
 import { createPaged } from '../../model/pagination.ts';
-import { isViewer } from '../../model/viewer.ts';
-import { notificationsQuery } from './operations.generated.ts';
+import { storePost } from '../../model/posts.ts';
+import { storeUser } from '../../model/users.ts';
+import { lastChange } from './live.ts';
+import { notificationsQuery, type NotificationGroup } from './operations.generated.ts';
 
 export type Tab = 'ALL' | 'MENTIONS' | 'STRANGERS';
 
-/** Once a group has this many users, later pages exclude it, so that thousands of likes are not loaded. */
-export const groupSizeMax = 15;
+export type Entry = NotificationGroup & { readonly cursor: string };
 
-/** Creates the list for one tab. Notifications after `since` are marked as new. */
-export function createNotificationList(tab: Tab, since: string | null) {
-  const variables = {
-    only: tab === 'ALL' ? null : tab,
-    since,
-    get exceptGroups(): string[] {
-      const groups = pages.peek().flat();
-      return groups.flatMap(({ group, actors }) => (group && actors.length >= groupSizeMax ? group : [])).slice(-100);
-    },
-  };
-  const paged = createPaged(notificationsQuery, variables, storeNotification);
-  const arrivedBefore = liveNotifications.peek().length;
-  const forTab = (edge: NotificationEdge) => (tab === 'ALL' ? edge : tab === 'MENTIONS' ? asMention(edge) : []);
-  const edges = computed(() => {
-    const [first = [], ...older] = paged.pages.value;
-    return [[...liveNotifications.value.slice(arrivedBefore).flatMap(forTab).toReversed(), ...first], ...older];
-  });
-  const pages = computed(() => groupNotifications(edges.value.map((page) => page.map(({ node }) => node))));
-  return { ...paged, pages, newest: computed(() => edges.value[0]?.[0]) };
+/** If the top of the list grows beyond this, the list starts again. */
+const topSizeMax = 40;
+
+function storeEntry({ cursor, node }: { readonly cursor: string; readonly node: NotificationGroup }): Entry {
+  node.actors.forEach(storeUser);
+  if (node.latest.post) storePost(node.latest.post);
+  return { ...node, cursor };
 }
 
-/** The subscription reports a reply in a channel only for its thread, but Mentions lists each reply to the viewer. */
-function asMention({ cursor, node }: NotificationEdge): NotificationEdge | [] {
-  if (isPostNotification(node)) return { cursor, node };
-  const isReply = node.kind === 'THREAD' && node.post?.channel && isViewer(node.post.inReplyTo?.author.handle ?? '');
-  return isReply ? { cursor, node: { ...node, kind: 'REPLY', group: null } } : [];
+/** Creates the list for one tab. Entries after `since` are marked as new. */
+export function createNotificationList(tab: Tab, since: string | null) {
+  const variables = { only: tab === 'ALL' ? null : tab, since };
+  const paged = createPaged(notificationsQuery, variables, storeEntry);
+  // An entry that has moved to the top is still on the older page where it was loaded.
+  const pages = computed(() => {
+    const seen = new Set<string>();
+    return paged.pages.value.map((page) => page.filter(({ id }) => !seen.has(id) && seen.add(id)));
+  });
+
+  /** Reloads the entries above the second page, so that the reader keeps their place. */
+  async function reloadTop(atLeast: string | undefined): Promise<void> {
+    const before = paged.pages.peek()[1]?.[0]?.cursor;
+    const found = before && (await execute(notificationsQuery, { ...variables, first: topSizeMax, before, atLeast: atLeast ?? null }));
+    if (!found || found.page.pageInfo.hasNextPage) return paged.reload(atLeast);
+    paged.pages.value = [found.page.edges.map(storeEntry), ...paged.pages.peek().slice(1)];
+  }
+
+  let shownChange = lastChange.peek();
+  let queue = Promise.resolve();
+  let isWaiting = false;
+
+  /** Any number of calls during a request cause one further request. After an error, the list stays as it is. */
+  function refresh(): void {
+    if (isWaiting) return;
+    isWaiting = true;
+    queue = queue.then(() => {
+      [isWaiting, shownChange] = [false, lastChange.peek()];
+      return reloadTop(shownChange?.position).catch(() => undefined);
+    });
+  }
+
+  return { ...paged, pages, refresh, refreshIfChanged: () => void (lastChange.peek() !== shownChange && refresh()) };
 }

@@ -6,9 +6,8 @@ import { Dialog } from '../../../ui/dialog.tsx';
 import { Spinner } from '../../../ui/spinner.tsx';
 import { Icon } from '../../../ui/icon.tsx';
 import { showToast } from '../../../ui/toast.tsx';
-import type { NotificationGroup } from './group.ts';
-import { createNotificationList, type Tab } from './list.ts';
-import { resyncCount, isPostNotification, markRead } from './live.ts';
+import { createNotificationList, type Entry, type Tab } from './list.ts';
+import { isPostNotification, lastChange } from './live.ts';
 import { PageHeader } from '../../components/page-header.tsx';
 import { PagedList } from '../../components/paged-list.tsx';
 import { useViewCache } from '../../navigation/use-view-cache.ts';
@@ -25,8 +24,12 @@ import { ChannelNotificationRow } from './channel-row.tsx';
 import { NotificationRow } from './row.tsx';
 import { ThreadNotificationRow } from './thread-row.tsx';
 import { changePrivacyMutation } from '../../identity/privacy/operations.generated.ts';
-import { readMarkerQuery } from './operations.generated.ts';
+import { markNotificationsReadMutation, readMarkerQuery } from './operations.generated.ts';
 import { ScheduleFailureNotice } from '../../content/scheduled-posts/failure-notice.tsx';
+import { useWatchedPosts } from '../../content/edits/use-changes.ts';
+import { mutateOnce } from '../../model/mutate.ts';
+import { cachedPost } from '../../model/posts.ts';
+import { refreshUnreadCount, unread } from '../../model/unread.ts';
 
 const tabs = { ALL: t('notifications.all'), MENTIONS: t('notifications.mentions'), STRANGERS: t('notifications.filtered') };
 
@@ -92,46 +95,67 @@ export function Notifications() {
 }
 
 function NotificationList({ tab, since }: { readonly tab: Tab; readonly since: string | null }) {
-  const list = useViewCache(`news ${tab} ${changedAt.value} ${resyncCount.value}`, () => createNotificationList(tab, since));
-  const newest = list.newest.value;
+  const list = useViewCache(`news ${tab} ${changedAt.value}`, () => createNotificationList(tab, since));
+  const top = list.pages.value[0] ?? [];
+  useEffect(list.refreshIfChanged, [list, lastChange.value]);
   // All tabs share one read marker, so only the unfiltered tab advances it.
-  useEffect(() => (tab === 'ALL' ? markRead(newest) : undefined), [newest]);
-  const renderItem = (group: NotificationGroup) => (
-    <div
-      key={group.kind === 'THREAD' ? group.group : group.id}
-      class={group.isNew && tab !== 'STRANGERS' ? 'notification-row new' : 'notification-row'}
-    >
-      {group.isNew && tab !== 'STRANGERS' && <span class="visually-hidden">{t('notifications.new')}</span>}
-      {isPostNotification(group) ? (
-        group.post && <PostRow id={group.post.id} parent={group.reply?.parent} showsParentExcerpt />
-      ) : group.kind === 'THREAD' ? (
-        <ThreadNotificationRow notification={group} />
-      ) : group.channel || group.removal ? (
-        <ChannelNotificationRow notification={group} />
-      ) : (
-        <NotificationRow group={group} />
-      )}
-    </div>
-  );
+  useMarkRead(tab === 'ALL' && (unread.value > 0 || top.some(({ isNew }) => isNew)) ? top[0]?.cursor : undefined);
   return (
     <>
-      {preferences.value?.privacy.strangersApart === false && <FilterSuggestion groups={list.pages.value[0] ?? []} />}
+      {preferences.value?.privacy.strangersApart === false && <FilterSuggestion entries={top} />}
       <PagedList
         label={t('notifications.title')}
         list={list}
         keyOf={({ id }) => `${tab} ${id}`}
-        renderItem={renderItem}
+        renderItem={(entry) => <EntryRow key={entry.id} entry={entry} isNew={entry.isNew && tab !== 'STRANGERS'} onGone={list.refresh} />}
         empty={<Empty title={t('common.empty')} text={hints[tab]} />}
       />
     </>
   );
 }
 
-/** Offers the filter in place, so that a user who is being harassed need not search the settings. */
-function FilterSuggestion({ groups }: { readonly groups: readonly NotificationGroup[] }) {
-  const strangers = new Set(
-    groups.flatMap((group) => (group.isNew && isPostNotification(group) && !group.actor.viewerFollows ? group.actor.id : [])),
+/** Marks an entry and all older ones as read, once the browser's tab is visible. */
+function useMarkRead(upTo: string | undefined): void {
+  useEffect(() => {
+    if (upTo === undefined) return undefined;
+    const mark = () => {
+      if (document.hidden) return;
+      unread.value = 0;
+      void mutateOnce(markNotificationsReadMutation, { upTo }).then(refreshUnreadCount, () => undefined);
+    };
+    mark();
+    document.addEventListener('visibilitychange', mark);
+    return () => document.removeEventListener('visibilitychange', mark);
+  }, [upTo]);
+}
+
+/** `onGone` is called if its post is deleted, because a thread's entry then shows an earlier reply. */
+function EntryRow({ entry, isNew, onGone }: { readonly entry: Entry; readonly isNew: boolean; readonly onGone: () => void }) {
+  const { latest } = entry;
+  useWatchedPosts(latest.post ? [latest.post.id] : []);
+  const isGone = latest.post !== null && cachedPost(latest.post.id).value === null;
+  useEffect(() => void (isGone && onGone()), [isGone]);
+  if (isGone) return null;
+  return (
+    <div class={isNew ? 'notification-row new' : 'notification-row'}>
+      {isNew && <span class="visually-hidden">{t('notifications.new')}</span>}
+      {isPostNotification(latest) ? (
+        latest.post && <PostRow id={latest.post.id} parent={latest.reply?.parent} showsParentExcerpt />
+      ) : latest.kind === 'THREAD' ? (
+        <ThreadNotificationRow group={entry} />
+      ) : latest.channel || latest.removal ? (
+        <ChannelNotificationRow group={entry} />
+      ) : (
+        <NotificationRow group={entry} />
+      )}
+    </div>
   );
+}
+
+/** Offers the filter in place, so that a user who is being harassed need not search the settings. */
+function FilterSuggestion({ entries }: { readonly entries: readonly Entry[] }) {
+  const senders = entries.flatMap(({ isNew, latest, actors }) => (isNew && isPostNotification(latest) ? actors : []));
+  const strangers = new Set(senders.flatMap(({ id, viewerFollows }) => (viewerFollows ? [] : id)));
   if (strangers.size < suggestionThreshold) return null;
   const enableFilter = async () => {
     await changePreferences(changePrivacyMutation, { strangersApart: true });

@@ -1,21 +1,21 @@
 import { siteUrl } from '../../../base/urls.ts';
 import { rich, t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
-import { Time } from '../../../ui/time.tsx';
-import type { NotificationGroup } from './group.ts';
-import { groupSizeMax } from './list.ts';
+import { Avatars } from './avatars.tsx';
+import type { NotificationGroup } from './operations.generated.ts';
 import { isMutedOrBlocked } from '../../model/users.ts';
 import { postPath, cachedPost } from '../../model/posts.ts';
-import { UserAvatar } from '../../components/user-avatar.tsx';
 import { Names, NameWithHost } from '../../components/names.tsx';
 import { summaryOf } from '../../content/posts/summary.ts';
 import { ChannelLabel } from '../../content/channels/label.tsx';
 import { Excerpt } from '../../components/formatted-text.tsx';
 import { cardLinkProps } from '../../navigation/router.ts';
+import { viewer } from '../../model/viewer.ts';
 
 const displayByKind = {
   FOLLOW: { icon: 'person', text: 'notifications.follow' },
   FOLLOW_REQUEST: { icon: 'person', text: 'notifications.followRequest' },
+  FOLLOW_ACCEPTED: { icon: 'check', text: 'notifications.followAccepted' },
   LIKE: { icon: 'heart', text: 'notifications.like' },
   REPOST: { icon: 'repost', text: 'notifications.repost' },
   EDIT: { icon: 'feather', text: 'notifications.edit' },
@@ -27,72 +27,56 @@ const displayByKind = {
 /** For a product's record, and for the kinds of a later release. */
 const unknownKind = { icon: 'bell', text: 'notifications.other' } as const;
 const newMember = { icon: 'person', text: 'notifications.newMember' } as const;
+const reaction = { icon: 'heart', text: 'notifications.reaction' } as const;
 const editedPoll = { icon: 'poll', text: 'notifications.pollEdited' } as const;
 
-const excerptsMax = 3;
-
 export function NotificationRow({ group }: { readonly group: NotificationGroup }) {
-  const kind = group.kind as keyof typeof displayByKind;
+  const { latest, count, actorCount } = group;
+  const kind = latest.kind;
   const actors = group.actors.filter(({ handle }) => !isMutedOrBlocked(handle));
-  const post = group.post && cachedPost(group.post.id).value;
+  const post = latest.post && cachedPost(latest.post.id).value;
   if (actors.length === 0) return null;
-  const hasTotal = (kind === 'LIKE' || kind === 'REPOST') && group.actors.length >= groupSizeMax;
-  const all = post && hasTotal ? post[kind === 'LIKE' ? 'likeCount' : 'repostCount'] : 0;
-  const count = Math.max(actors.length, all);
-  const { icon, text } = group.isNewMember
-    ? newMember
-    : kind === 'EDIT' && post?.poll?.viewerChoices.length
-      ? editedPoll
-      : (displayByKind[kind] ?? unknownKind);
-  const series = group.newPostIds.length > 1 && group.newPostIds;
-  const excerpts = series ? series.slice(0, excerptsMax).map((id) => cachedPost(id).value) : [post];
-  const path = series
-    ? `/channels/${group.post?.channel?.id}`
+  const emoji = latest.emoji === '❤️' ? null : latest.emoji;
+  const { icon, text } = emoji ? reaction : displayOf(group, Boolean(post?.poll?.viewerChoices.length));
+  const isSeries = kind === 'POST' && count > 1;
+  const path = isSeries
+    ? `/channels/${post?.channel?.id}`
     : post
       ? postPath(post)
       : kind === 'FOLLOW_REQUEST'
         ? '/requests'
-        : `/@${actors[0]!.handle}`;
+        : actorCount > 1
+          ? `/@${viewer.value?.handle}/followers`
+          : `/@${actors[0]!.handle}`;
   return (
     <article class={`notification notification-${icon}`} {...cardLinkProps(path)}>
-      <Icon name={icon} filled={icon === 'heart'} />
+      {emoji ? <span class="notification-emoji">{emoji}</span> : <Icon name={icon} filled={icon === 'heart'} />}
       <div>
-        <p class="notification-avatars">
-          {actors.slice(0, 8).map(({ handle, name }) => (
-            <a key={handle} href={siteUrl(`/@${handle}`)} aria-label={name}>
-              <UserAvatar handle={handle} size="s" />
-            </a>
-          ))}
-          <Time at={group.createdAt} />
-        </p>
+        <Avatars of={actors} at={latest.createdAt} />
         <p>
           <a href={siteUrl(path)}>
-            {series
-              ? t('timelines.newPosts', { count: series.length })
-              : rich(text, {
-                  names: (
-                    <b>
-                      {count > 2 ? (
-                        rich('common.manyNames', { name: <NameWithHost of={actors[0]!} />, count: count - 1 })
-                      ) : (
-                        <Names of={actors} />
-                      )}
-                    </b>
-                  ),
-                  count,
-                })}
+            {isSeries ? t('timelines.newPosts', { count }) : rich(text, { names: <b>{namesOf(group, actors)}</b>, count: actorCount })}
           </a>
         </p>
         {post?.channel && <ChannelLabel channel={post.channel} isPrivate={post.channel.access !== 'OPEN'} />}
-        {excerpts.map(
-          (each) =>
-            each && (
-              <p key={each.id} class="notification-post">
-                <Excerpt text={summaryOf(each)} />
-              </p>
-            ),
+        {post && (
+          <p class="notification-post">
+            <Excerpt text={summaryOf(post)} />
+          </p>
         )}
       </div>
     </article>
   );
+}
+
+function displayOf({ latest: { kind, isNewMember }, count }: NotificationGroup, hasVoted: boolean) {
+  if (isNewMember && count === 1) return newMember;
+  if (kind === 'EDIT' && hasVoted) return editedPoll;
+  return displayByKind[kind as keyof typeof displayByKind] ?? unknownKind;
+}
+
+function namesOf({ actorCount, isCountCapped }: NotificationGroup, actors: NotificationGroup['actors']) {
+  if (actorCount <= 2) return <Names of={actors} />;
+  const values = { name: <NameWithHost of={actors[0]!} />, count: actorCount - 1 };
+  return isCountCapped ? rich('notifications.countlessNames', values) : rich('common.manyNames', values);
 }

@@ -1,11 +1,9 @@
-import { useEffect, useMemo } from 'preact/hooks';
+import { useMemo } from 'preact/hooks';
 import { rich, t } from '../../../base/texts.ts';
 import { siteUrl } from '../../../base/urls.ts';
 import { Icon } from '../../../ui/icon.tsx';
-import { Time } from '../../../ui/time.tsx';
 import { NameWithHost } from '../../components/names.tsx';
 import { Excerpt } from '../../components/formatted-text.tsx';
-import { UserAvatar } from '../../components/user-avatar.tsx';
 import { ChannelLabel } from '../../content/channels/label.tsx';
 import { summaryOf } from '../../content/posts/summary.ts';
 import { threadPath, unreadRepliesOf, watchThread } from '../../content/threads/activity.ts';
@@ -13,34 +11,30 @@ import { FollowThreadButton } from '../../content/threads/follow-button.tsx';
 import { cachedPost, postPath } from '../../model/posts.ts';
 import { isMutedOrBlocked } from '../../model/users.ts';
 import { cardLinkProps } from '../../navigation/router.ts';
-import type { Notification } from './live.ts';
+import { Avatars } from './avatars.tsx';
+import type { NotificationGroup } from './operations.generated.ts';
 
-/** The one entry for a followed thread. One that has arrived through the subscription loads its thread itself. */
-export function ThreadNotificationRow({ notification }: { readonly notification: Notification }) {
-  const { actor, createdAt } = notification;
-  const reply = notification.post && cachedPost(notification.post.id).value;
+/** The one entry for a followed thread. */
+export function ThreadNotificationRow({ group }: { readonly group: NotificationGroup }) {
+  const { post, createdAt, thread: activity } = group.latest;
+  const reply = post && cachedPost(post.id).value;
   const thread = useMemo(watchThread, []);
-  useEffect(() => void (reply && !notification.thread && thread.refresh(reply.id)), [reply?.id]);
-  if (!reply || isMutedOrBlocked(actor.handle)) return null;
-  const { viewerFollowsThread = true, threadActivity: activity = notification.thread } = thread.state.value ?? {};
-  const count = activity ? unreadRepliesOf(activity).length : 0;
+  if (!reply || isMutedOrBlocked(reply.author.handle)) return null;
+  const { viewerFollowsThread = true } = thread.state.value ?? {};
+  // The thread's unread replies include those that have an entry of their own, and the group counts the latest even if it is read.
+  const count = Math.min(group.count, activity ? unreadRepliesOf(activity).length : 0);
   // The thread opens at its first new reply.
   const path = (activity && count > 0 && threadPath(activity)) || postPath(reply);
   const name = (
     <b>
-      <NameWithHost of={actor} />
+      <NameWithHost of={reply.author} />
     </b>
   );
   return (
     <article class="notification" {...cardLinkProps(path)}>
       <Icon name="reply" />
       <div>
-        <p class="notification-avatars">
-          <a href={siteUrl(`/@${actor.handle}`)} aria-label={actor.name}>
-            <UserAvatar handle={actor.handle} size="s" />
-          </a>
-          <Time at={createdAt} />
-        </p>
+        <Avatars of={group.actors} at={createdAt} />
         <p>
           <a href={siteUrl(path)}>{rich('threadFollows.replied', { name })}</a>
         </p>

@@ -1,7 +1,7 @@
 import { computed, signal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { execute } from '../../../base/api.ts';
-import { liveNotifications, isPostNotification } from '../notifications/live.ts';
+import { recentSenders } from '../notifications/live.ts';
 import { isMutedOrBlocked, storeUser, cachedUser } from '../../model/users.ts';
 import { cachedPost, postsInView } from '../../model/posts.ts';
 import { viewer } from '../../model/viewer.ts';
@@ -27,9 +27,8 @@ let lastRequest: { readonly of: string | undefined; readonly at: number; readonl
  */
 const excluded = computed(() => {
   const inviter = suggested.value.find(({ source }) => source === 'INVITER')?.user.handle;
-  const senders = liveNotifications.value.flatMap(({ node }) => (isPostNotification(node) ? node.actor.handle : []));
   return new Set([
-    ...senders.filter((handle) => handle !== inviter),
+    ...[...recentSenders.value].filter((handle) => handle !== inviter),
     ...reported.value,
     ...postsInView.value.map((id) => cachedPost(id).value?.author.handle),
   ]);

@@ -29,7 +29,7 @@ export async function turnPushOn(kinds: PushKinds): Promise<void> {
   });
   if (requestToken !== token.peek()) return;
   const { endpoint = '', keys: { p256dh = '', auth = '' } = {} } = subscription.toJSON();
-  await mutateOnce(subscribeWebPushMutation, { input: { endpoint, p256dh, auth, ...kinds, threads: true, language } });
+  await mutateOnce(subscribeWebPushMutation, { input: { endpoint, p256dh, auth, ...kinds, language } });
   pushChoice.value = { token: requestToken, kinds };
   isPushDecided.value = true;
 }

@@ -3,7 +3,6 @@ import { streamOwner, type LogId, type UserId } from '../../../../events/ids.ts'
 import type { Position } from '../../../../events/position.ts';
 import type { DomainEvent, EventType } from '../../../../events/event-types.ts';
 import type { Entry, EntryRef, Repost } from '../entry.ts';
-import type { UserFollowed } from '../../../graph/follows/events.ts';
 import type { FeedEvent } from '../../../model/live/watchers.ts';
 import { ownerOf } from '../../../content/posts/details.ts';
 import { createsRemovedPost } from '../../../content/posts/created-removed.ts';
@@ -19,8 +18,8 @@ export interface EnrichedEvent extends FeedEvent {
   hasFollowersToNotify?: boolean;
   /** The deleted post, if the index had it. This is the only remaining source of its hashtags. */
   deleted?: Entry | undefined;
-  /** A follow that needs approval. It causes a notification, and `event` is replaced by one that changes nothing. */
-  readonly request?: UserFollowed;
+  /** A follow request or its acceptance, which `toEffectiveFollows` has replaced. It can cause a notification. */
+  readonly logged?: { readonly event: DomainEvent; readonly user: UserId };
 }
 
 export interface Batch {

@@ -49,7 +49,7 @@ export class ItemLoader {
     const groupThreads = grouping.size > 0;
     const causes = enriched.map((each, index) => ({
       ...each,
-      event: each.request ?? each.event,
+      ...each.logged,
       items: events[index]!.items,
       groupThreads,
     }));

@@ -28,7 +28,7 @@ export async function planReminders(services: JobServices, causes: readonly Caus
   const { database, log } = services;
   const replies = causes.filter((cause) => notifiesThread(cause) && channelOf(cause) !== undefined);
   const reminders = await findBystanders(services, replies);
-  const examined = candidates.filter(({ reason, cause }) => reason === 'thread' || channelOf(cause) !== undefined);
+  const examined = candidates.filter(({ cause }) => notifiesThread(cause) || channelOf(cause) !== undefined);
   const [inSeries, hidden] = [new Set<Candidate>(), new Set<Candidate>()];
   for (let start = 0; start < examined.length; start += recipientsAtOnce) {
     const part = examined.slice(start, start + recipientsAtOnce);

@@ -1,0 +1,20 @@
+import { siteUrl } from '../../../base/urls.ts';
+import { Time } from '../../../ui/time.tsx';
+import { UserAvatar } from '../../components/user-avatar.tsx';
+import type { NotificationGroup } from './operations.generated.ts';
+
+/** The first line of an entry. */
+export function Avatars({ of, at }: { readonly of: NotificationGroup['actors']; readonly at: string }) {
+  return (
+    <p class="notification-avatars">
+      <span>
+        {of.map(({ handle, name }) => (
+          <a key={handle} href={siteUrl(`/@${handle}`)} aria-label={name}>
+            <UserAvatar handle={handle} size="s" />
+          </a>
+        ))}
+      </span>
+      <Time at={at} />
+    </p>
+  );
+}
