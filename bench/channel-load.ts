@@ -1,9 +1,9 @@
-import type { Command } from '../src/actors/decider.ts';
 import { userIdOf, type UserId } from '../src/events/ids.ts';
 import { deriveChannelId } from '../src/network/model/values/channel.ts';
 import { newPostId } from '../src/network/model/values/post-id.ts';
 import type { Node } from '../src/node/node.ts';
 import type { AccountKey } from '../src/platform/handle.ts';
+import { forEach, handles, sendTo } from './fill.ts';
 
 export interface ChannelSite {
   /** The ids of a channel with ten members and of the large one. The `writers` are members of both. */
@@ -15,9 +15,7 @@ export interface ChannelSite {
   readonly members: readonly string[];
 }
 
-const [sources, postsPerSource, readers, concurrency] = [20, 50, 100, 128];
-
-const handles = (prefix: string, count: number) => Array.from({ length: count }, (_, index) => `${prefix}${index}` as AccountKey);
+const [sources, postsPerSource, readers] = [20, 50, 100];
 
 /** Fills an empty system. Every channel is private. */
 export async function addChannels(
@@ -26,17 +24,7 @@ export async function addChannels(
 ): Promise<ChannelSite> {
   const { namespace } = node.log;
   const idOf = (handle: AccountKey) => userIdOf(handle, namespace);
-  async function send(user: UserId, command: Command): Promise<void> {
-    const { reply } = await node.commands.send(user, command, {});
-    if (reply.outcome !== 'accepted') throw new Error(`a command was not accepted: ${JSON.stringify(reply)}`);
-  }
-  async function forEach<Item>(items: readonly Item[], act: (item: Item, index: number) => Promise<unknown>): Promise<void> {
-    const waiting = items.entries();
-    const work = async () => {
-      for (const [index, item] of waiting) await act(item, index);
-    };
-    await Promise.all(Array.from({ length: concurrency }, work));
-  }
+  const send = sendTo.bind(null, node);
   async function createChannel(name: string, joining: readonly AccountKey[]): Promise<UserId> {
     const id = deriveChannelId(name, namespace);
     await send(id, { type: 'CreateChannel', profile: { name }, access: 'APPROVAL', posting: 'MEMBERS' });

@@ -31,6 +31,7 @@ import { measureChannels } from './scenarios/channels.ts';
 import { measureFeeds } from './scenarios/feeds.ts';
 import { measureOperations } from './scenarios/operations.ts';
 import { measureContinuousBackup } from './scenarios/continuous-backup.ts';
+import { measureNotifications } from './scenarios/notifications.ts';
 
 /** A scenario that measures several things in turn yields each result as soon as it has it. */
 type Results = AsyncIterable<Result> | Promise<readonly Result[]>;
@@ -61,6 +62,7 @@ const scenarios = {
   federation: measureFederation,
   migration: measureMigration,
   channels: measureChannels,
+  notifications: measureNotifications,
   feeds: measureFeeds,
   operations: measureOperations,
   compare: measureAgainstCheckout,
@@ -82,6 +84,7 @@ const long = new Set<string>([
   'federation',
   'migration',
   'channels',
+  'notifications',
   'feeds',
   'operations',
   'compare',

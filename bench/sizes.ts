@@ -56,6 +56,7 @@ export interface Sizes {
   readonly feedUsers: number;
   readonly subscribers: number;
   readonly channelMembers: number;
+  readonly viralLikes: number;
   readonly smallSite: { readonly years: number; readonly visitors: number };
   readonly federation: { readonly hosts: number; readonly followers: number };
   readonly peers: PeerSizes;
@@ -100,6 +101,7 @@ export const fullSizes: Sizes = {
   feedUsers: 4_000,
   subscribers: 3_469,
   channelMembers: 100_000,
+  viralLikes: 100_000,
   smallSite: { years: 1, visitors: 50 },
   federation: { hosts: 1_000, followers: 10_000 },
   peers: { few: 50, many: 5_000, readers: 5 },
@@ -158,6 +160,7 @@ export const quickSizes: Sizes = {
   feedUsers: 300,
   subscribers: 100,
   channelMembers: 200,
+  viralLikes: 200,
   smallSite: { years: 0.01, visitors: 8 },
   federation: { hosts: 20, followers: 100 },
   peers: { few: 5, many: 200, readers: 2 },

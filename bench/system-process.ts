@@ -24,6 +24,7 @@ import { isRevoked } from '../src/network/identity/accounts/ended-sessions.ts';
 import { addChannels } from './channel-load.ts';
 import { addHistory, type HistorySizes } from './traffic/history.ts';
 import type { SiteData } from './traffic/site-data.ts';
+import { addNotifications } from './notification-load.ts';
 
 // The system under test: the equivalent of `starling start`, plus the baseline gateway.
 
@@ -197,6 +198,7 @@ const handlers = {
     return { author: rows[0]!.author, followers: rows.map(({ follower }) => follower) };
   },
 
+  addNotifications: (input: Parameters<typeof addNotifications>[1]) => addNotifications(running().node, input),
   addChannels: (input: Parameters<typeof addChannels>[1]) => addChannels(running().node, input),
 
   /** Makes the next request of each session record its use, as after a day's absence. */

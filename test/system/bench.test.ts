@@ -12,7 +12,7 @@ if (!hasRedis) console.warn('Skipping the peers and traffic benchmarks: they nee
 test.for(
   [
     ['import', 'replay', 'restore', 'events', 'home', 'apps'],
-    ['search', 'pictures', 'feeds'],
+    ['search', 'pictures', 'feeds', 'notifications'],
     ...(hasRedis ? [['peers'], ['traffic']] : []),
     ['posts', 'fan-out'],
     ['operations'],
