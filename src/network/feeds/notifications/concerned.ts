@@ -58,6 +58,7 @@ function findUsers(event: DomainEvent, user: UserId, namespace: string): readonl
     case 'PostBookmarked':
     case 'BookmarkRemoved':
     case 'PollVoted':
+    case 'VoteReplaced':
     case 'LinkPreviewAttached':
     case 'MessageSent':
     case 'MessageLiked':

@@ -38,7 +38,7 @@ export const postUpdates = readModelTable({
   key: ['post_id', 'recipient', 'cause'],
   indexes: { post_news_by_kind: '(recipient, kind, place)', post_news_by_cause: '(cause, post_id, recipient)' },
   addedBy: { PostEdited: (edit, about) => (edit.history ? [] : templateRow('EDIT')(edit, about)), PollEnded: templateRow('POLL') },
-  // Remote users get no rows. Their votes can be replaced, so a replay would not find the votes that the rows came from.
+  // Remote users get no rows, because their own servers notify them.
   completedBy: `
     select distinct on (1, 2, 3) batch.post_id, notified.id, notified.cause, kind, actor, batch.place, notified_at from batch cross join lateral (
       select user_id as id, 'repost' as cause, place from schema.reposts where kind = 'EDIT' and post_id = batch.post_id and user_id <> actor
