@@ -95,7 +95,11 @@ export const resolvers = {
   },
 
   NotificationChange: {
-    unreadGroups: ({ position }, args, context) => countUnreadGroups(context, { ...args, atLeast: position }),
+    async unreadGroups({ position, badges }, args, context) {
+      const count = await countUnreadGroups(context, { ...args, atLeast: position });
+      badges.push(count);
+      return count;
+    },
   },
 
   NotificationRecord: {

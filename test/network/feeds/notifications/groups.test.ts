@@ -174,3 +174,24 @@ test('a subscription on another gateway keeps the badge right as notifications a
   await toward(ada, 'block', cyd);
   await expectBadge(0);
 });
+
+test('a subscriber’s badge drops when an unread mention is deleted, and a subscriber without unread ones hears nothing of it', async () => {
+  const { badgeRecheckMs } = limits;
+  onTestFinished(() => void Object.assign(limits, { badgeRecheckMs }));
+  Object.assign(limits, { badgeRecheckMs: 20 });
+  const [ada, ben, cyd] = [await join(), await join(), await join()];
+  const [first, second] = [await ben.post(`@${ada.handle} one`), await ben.post(`@${ada.handle} two`)];
+  await site.system.caughtUp();
+  const [mentioned, bystander] = [ada, cyd].map(
+    (user) => user.listen<{ unreadGroups: number }>('notificationChanges { unreadGroups }').entries,
+  );
+  await expect.poll(() => [mentioned, bystander]).toEqual([[{ unreadGroups: 2 }], [{ unreadGroups: 0 }]]);
+  for (const [post, badge] of [
+    [first, 1],
+    [second, 0],
+  ] as const) {
+    await act(ben, 'deletePost', post);
+    await expect.poll(() => mentioned!.at(-1)?.unreadGroups).toBe(badge);
+  }
+  expect(bystander).toHaveLength(1);
+});

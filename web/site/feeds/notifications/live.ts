@@ -2,7 +2,7 @@ import { batch, computed, effect, signal, untracked } from '@preact/signals';
 import { subscribe } from '../../../base/live.ts';
 import { refreshPendingChannels } from '../../content/channels/pending.tsx';
 import { recordReply, storePost } from '../../model/posts.ts';
-import { refreshUnreadCount, unread } from '../../model/unread.ts';
+import { unread } from '../../model/unread.ts';
 import { storeUser } from '../../model/users.ts';
 import { viewer } from '../../model/viewer.ts';
 import { newNotificationsSubscription, notificationChangesSubscription, type NewNotificationsSubscription } from './live.generated.ts';
@@ -26,10 +26,6 @@ effect(() => {
   recentSenders.value = new Set();
   return viewerId.value === undefined ? undefined : untracked(subscribeToNotifications);
 });
-
-// A deleted mention sends no event, so poll the count while there are unread notifications.
-const recountMs = 30_000;
-setInterval(() => unread.peek() > 0 && document.visibilityState === 'visible' && void refreshUnreadCount(), recountMs);
 
 /** Returns a function that unsubscribes. */
 function subscribeToNotifications(): () => void {

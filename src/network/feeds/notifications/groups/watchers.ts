@@ -1,3 +1,4 @@
+import { limits } from '../../../../config/limits.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import { comparePositions, type Position } from '../../../../events/position.ts';
 import type { LiveStream } from '../../../../gateway/live/live-stream.ts';
@@ -13,6 +14,8 @@ import { selectedKinds } from '../notification.ts';
 
 export interface NotificationChange {
   readonly position: Position;
+  /** Receives each badge that the subscriber selects. */
+  readonly badges: number[];
 }
 
 /** A popular post would otherwise make its author's devices reload for each like. */
@@ -20,12 +23,20 @@ const pauseMs = 500;
 
 const allKinds = selectedKinds({ groupThreads: true });
 
+const isEmpty = ({ badges }: NotificationChange): boolean => badges.length > 0 && badges.every((badge) => badge === 0);
+
+function toItem(change: NotificationChange): FeedItem & { readonly notificationChanges: NotificationChange } {
+  return { loaded: true, isRemoved: false, position: change.position, notificationChanges: change };
+}
+
 /** One gateway's `notificationChanges` subscriptions. */
 export class NotificationWatchers {
   readonly #liveFeed: LiveFeed;
   readonly #ports: { readonly clock: Clock; readonly namespace: string };
   readonly #byViewer = new SetsByKey<UserId, () => void>();
   #position: Position | undefined;
+  /** The number of batches with an event that could concern anyone, such as a deletion. */
+  #generalChanges = 0;
 
   constructor(liveFeed: LiveFeed, clock: Clock, namespace: string) {
     this.#liveFeed = liveFeed;
@@ -36,7 +47,15 @@ export class NotificationWatchers {
   watch(viewerId: UserId): Promise<LiveStream<FeedItem>> {
     return this.#liveFeed.watch('notificationChanges', this, (stream, position) => {
       if (!this.#position || comparePositions(position, this.#position) > 0) this.#position = position;
-      const send = this.#throttle(() => stream.push(this.#newItem()));
+      let last = { change: this.#newChange(), generalChanges: this.#generalChanges };
+      const send = this.#throttle(() => {
+        last = { change: this.#newChange(), generalChanges: this.#generalChanges };
+        stream.push(toItem(last.change));
+      });
+      // Sending each general change at once would make all clients reload together, and an empty badge has nothing to lose.
+      const stopRechecks = this.#repeat(() => {
+        if (last.generalChanges !== this.#generalChanges && !isEmpty(last.change)) send();
+      });
       // Only the read model knows whom a reply in a followed thread or an edit notifies.
       const arrivals = this.#liveFeed.notifications(viewerId, position, allKinds);
       arrivals.attach({
@@ -45,28 +64,41 @@ export class NotificationWatchers {
         ended: (error) => (error ? stream.fail(error) : stream.end()),
       });
       this.#byViewer.add(viewerId, send);
-      stream.begin([this.#newItem()]);
+      stream.begin([toItem(last.change)]);
       return () => {
+        stopRechecks();
         this.#byViewer.remove(viewerId, send);
         arrivals.end();
       };
     });
   }
 
-  /** Finds the events that take a notification away. Those that could concern anyone, such as deletions, would make every client reload. */
+  /** Finds the events that take a notification away. */
   async onEvents(events: readonly FeedEvent[]): Promise<void> {
     this.#position = events.at(-1)!.position;
     const concerned = events.map(({ event, user }) => usersConcernedBy(event, user, this.#ports.namespace));
     for (const user of new Set(concerned.filter((users) => users !== 'everyone').flat())) this.onChange(user);
+    for (const { event, user } of events) if (event.type === 'PostDeleted') this.onChange(user);
+    if (concerned.includes('everyone')) this.#generalChanges += 1;
   }
 
   onChange(user: UserId): void {
     for (const send of this.#byViewer.get(user)) send();
   }
 
-  #newItem(): FeedItem & { readonly notificationChanges: NotificationChange } {
-    const position = this.#position!;
-    return { loaded: true, isRemoved: false, position, notificationChanges: { position } };
+  #newChange(): NotificationChange {
+    return { position: this.#position!, badges: [] };
+  }
+
+  /** Returns a function that stops it. */
+  #repeat(work: () => void): () => void {
+    const schedule = (): (() => void) =>
+      this.#ports.clock.after(limits.badgeRecheckMs, () => {
+        cancel = schedule();
+        work();
+      });
+    let cancel = schedule();
+    return () => cancel();
   }
 
   /** The first call runs at once. Any number of calls during the pause after it cause one more. */
