@@ -29,6 +29,17 @@ const readViewerReactions = sharedStatement<ViewerMarks, 'posts'>(
   order by number`,
 );
 
+export type ReactionTable = 'likes' | 'reposts' | 'bookmarks';
+
+/** Returns the post's author if the user has such a reaction to it, whether or not they may see the post. */
+export async function findAuthorIfReacted(db: Queryable, table: ReactionTable, user: UserId, post: PostId): Promise<UserId | undefined> {
+  const [found] = await db.query<{ author_id: UserId }>({
+    text: `select author_id from ${live}.posts where id = $2 and exists (select from ${live}.${table} where (user_id, post_id) = ($1, $2))`,
+    values: [user, post],
+  });
+  return found?.author_id;
+}
+
 /** Whether the repost at each position still exists. Also returns the read model's position at the time of the query. */
 export async function findReposts(db: Queryable, logId: LogId, reposts: readonly Position[]) {
   const places = reposts.map(positionParameter);

@@ -7,7 +7,7 @@ import { userConnection } from '../../graph/relationships/service.ts';
 import type { Context } from '../../model/context.ts';
 import { postEdge } from '../../model/rows/edges.ts';
 import { findPost } from '../../model/lookups.ts';
-import type { PostId } from '../../model/values/post-id.ts';
+import { parsePostId, type PostId } from '../../model/values/post-id.ts';
 import { waitForAtLeast, type AtLeast } from '../../model/read-your-writes.ts';
 import { fail, toResult } from '../../model/result.ts';
 import type { PostRow } from '../../model/rows/post-row.ts';
@@ -17,7 +17,7 @@ import type { PostActionInput } from '../posts/input.ts';
 import { getPost } from '../posts/service/read.ts';
 import type { PostResult } from '../posts/result.ts';
 import type { ReactionType } from './commands.ts';
-import { readReactedPosts, findRepostPosition, findRepostTimes } from './queries.ts';
+import { readReactedPosts, findAuthorIfReacted, findRepostPosition, findRepostTimes, type ReactionTable } from './queries.ts';
 import { positionParameter, type Position } from '../../../events/position.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { listForbiddenInteractions } from '../interaction-policies/service.ts';
@@ -92,7 +92,7 @@ async function react(context: Context, type: ReactionType, { id, commandId }: Po
   viewerOf(context);
   // A reaction can overtake a deletion or a block either way, so the cache may let it pass. Only PostgreSQL refuses one.
   const post = (await getPost(context, { id })) ?? (await findPost(id, context));
-  if (post === undefined) return fail('post-not-found', 'id');
+  if (post === undefined) return undoUnseen(context, type, { id, commandId });
   if (type === 'Repost' && post.restrictedTo) return failToShare(post, 'id');
   const interaction = type === 'Repost' ? 'repost' : type === 'LikePost' && 'like';
   const refusal = interaction && (await checkReaction(context, post, 'id'));
@@ -109,6 +109,20 @@ async function react(context: Context, type: ReactionType, { id, commandId }: Po
   const reply = await sendCommand(context, command, commandId);
   if (reply.accepted && post.channel) await context.services.markReadByReaction(context, post);
   return toResult(reply, 'id', { postId: post.id });
+}
+
+const tablesByUndo: Partial<Record<ReactionType, ReactionTable>> = {
+  UnlikePost: 'likes',
+  UndoRepost: 'reposts',
+  RemoveBookmark: 'bookmarks',
+};
+
+/** A user can take back their own reaction after a block, or after losing access to the post. Anything else must not reveal that it exists. */
+async function undoUnseen(context: Context, type: ReactionType, { id, commandId }: PostActionInput): Promise<PostResult> {
+  const [table, postId] = [tablesByUndo[type], parsePostId(id)];
+  const authorId = table && postId && (await findAuthorIfReacted(context.services.database, table, viewerOf(context), postId));
+  if (!authorId) return fail('post-not-found', 'id');
+  return toResult(await sendCommand(context, { type, postId, authorId }, commandId), 'id', { postId });
 }
 
 async function listReactedPosts(

@@ -70,6 +70,19 @@ test('a reaction is a like with an emoji, on a site without any setting', { tags
   expect(await react(dan, id)).toBe('❤️');
 });
 
+test('a user can take back their reactions to a post that they can no longer see, and nobody else learns that it exists', async () => {
+  const { ann, ben, cyd, id } = await setUp();
+  const undo = (user: Customer, mutation: string) => user.act(mutation, `id: "${id}"`);
+  await react(ben, id, '👍');
+  for (const mutation of ['repost', 'bookmark']) await ben.act(mutation, `id: "${id}"`);
+  for (const user of [ben, cyd]) await ann.act('block', `handle: "${user.handle}"`);
+  await product.system.caughtUp();
+  for (const mutation of ['unlike', 'removeBookmark'])
+    expect([await undo(ben, mutation), await undo(cyd, mutation)]).toEqual([undefined, 'post-not-found']);
+  await undo(ben, 'undoRepost');
+  expect(await read(ann, id, 'likeCount repostCount')).toEqual({ likeCount: 0, repostCount: 0 });
+});
+
 test('changing the emoji neither moves the like nor notifies again', async () => {
   const { ann, ben, cyd, id } = await setUp();
   const readFeed = await product.watchFeed();
