@@ -10,6 +10,7 @@ export const formLimits = {
   invitationUsesMax: 2_000,
   listTitleLengthMax: 100,
   mediaPerPostSettingMax: 20,
+  reactionEmojisMax: 20,
   memberInvitationDaysMax: 30,
   memberInvitationUsesMax: 10,
   moderationWordsGraphemesMax: 1_000,

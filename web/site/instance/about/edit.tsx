@@ -1,5 +1,6 @@
 import { useId, useRef, useState } from 'preact/hooks';
 import { languageNames } from '../../../../src/i18n/text.ts';
+import { parseEmoji } from '../../../../src/network/model/values/emoji.ts';
 import { graphemesOf } from '../../../../src/text/graphemes.ts';
 import { ApiError, execute } from '../../../base/api.ts';
 import { language, t } from '../../../base/texts.ts';
@@ -39,35 +40,40 @@ export function EditSite() {
   );
 }
 
+/** An emoji keyboard inserts no spaces. A word stays whole, so that the error can name it. */
+const splitEmojis = (text: string): string[] =>
+  text.split(/[\s,]+/).flatMap((part) => (/\p{L}/u.test(part) ? part : Array.from(graphemesOf(part), ({ segment }) => segment)));
+
 function Editor({ about }: { readonly about: About }) {
   /** A version that another operator saved concurrently. It is shown below the form, which keeps its input. */
   const [newer, setNewer] = useState<About>();
   const [chosen, choose] = useState(about.version === 0 ? language : about.language);
   const savedEmojis = useRef(about.reactionEmojis.join(' '));
   const saveEmojis = async (text: string) => {
-    // An emoji keyboard inserts no spaces. A word stays whole, so that the error can name it.
-    const emojis = text
-      .split(/[\s,]+/)
-      .flatMap((part) => (/\p{L}/u.test(part) ? part : Array.from(graphemesOf(part), ({ segment }) => segment)));
     if (text === savedEmojis.current) return;
-    reactionEmojis.value = (await mutateOnce(setReactionEmojisMutation, { emojis })).about.reactionEmojis;
+    reactionEmojis.value = (await mutateOnce(setReactionEmojisMutation, { emojis: splitEmojis(text) })).about.reactionEmojis;
     savedEmojis.current = text;
   };
   const save = async ({ name = '', description = '', rules = '', contact = '', privacy = '', emojis = '', length, count }: FormValues) => {
-    if (Number(length) !== about.postLength) await mutateOnce(setPostLengthMutation, { length: Number(length) });
-    postLength.value = Number(length);
-    if (Number(count) !== about.mediaPerPost) await mutateOnce(setMediaPerPostMutation, { count: Number(count) });
-    mediaPerPost.value = Number(count);
-    await saveEmojis(emojis);
+    // Whatever the server may refuse goes first, so that a rejected form saves nothing.
+    const entries = splitEmojis(emojis);
+    if (entries.length >= formLimits.reactionEmojisMax || !entries.every((entry) => parseEmoji(entry))) await saveEmojis(emojis);
     // Strip the numbers and bullets of pasted lists.
     const lines = rules.split('\n').map((line) => line.replace(/^\s*(?:\d+[.)]|[-*•])\s+/, ''));
     const input = { name, description, contact, privacy, language: chosen, rules: lines, version: (newer ?? about).version };
     const { result } = await execute(describeSiteMutation, { input });
     const [userError] = result.userErrors;
     identity.value = result.about;
-    if (!userError) return navigate('/about');
-    setNewer(result.about);
-    throw new ApiError(userError, userError.code);
+    if (userError) {
+      setNewer(result.about);
+      throw new ApiError(userError, userError.code);
+    }
+    await saveEmojis(emojis);
+    if (Number(length) !== about.postLength) await mutateOnce(setPostLengthMutation, { length: Number(length) });
+    postLength.value = Number(length);
+    if (Number(count) !== about.mediaPerPost) await mutateOnce(setMediaPerPostMutation, { count: Number(count) });
+    mediaPerPost.value = Number(count);
+    navigate('/about');
   };
   return (
     <div class="about">
