@@ -41,7 +41,7 @@ export function Menu({ label, items, buttonClass = 'round-button', children }: M
   useLayoutEffect(() => {
     if (!isOpen) return;
     placeMenu(container.current!.querySelector('[role=menu]')!, container.current!);
-    buttons()[0]?.focus({ preventScroll: true });
+    (buttons().find((each) => each.matches('[role=menuitemradio][aria-checked=true]')) ?? buttons()[0])?.focus({ preventScroll: true });
     const closeIfOutside = (event: Event) => {
       if (!container.current?.contains(event.target as Element)) setOpen(false);
     };

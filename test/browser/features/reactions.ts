@@ -27,7 +27,7 @@ export function reactions(stage: () => Stage): void {
     await picker.press('Enter');
     expect(await choice('🎉').getAttribute('aria-checked')).toBe('true');
     expect(await axeViolations(window, 'main')).toEqual([]);
-    for (const key of ['ArrowRight', 'Enter']) await window.keyboard.press(key);
+    for (const key of ['ArrowLeft', 'ArrowLeft', 'Enter']) await window.keyboard.press(key);
     await expect.poll(stored).toBe('👍');
     expect(await picker.and(window.locator(':focus')).count()).toBe(1);
 
@@ -65,6 +65,15 @@ export function reactions(stage: () => Stage): void {
 
     await save('👍 :party:');
     await operator.getByText('":party:" is not a single emoji').waitFor();
+    const images = operator.locator('[name=count]');
+    const mediaPerPost = Number(await images.inputValue());
+    await images.fill('3');
+    await Promise.all([
+      operator.waitForResponse(async (response) => (await response.text()).includes('invalid-emoji')),
+      images.press('Enter'),
+    ]);
+    expect(await member.ask('{ about { mediaPerPost } }')).toEqual({ about: { mediaPerPost } });
+    await images.fill(String(mediaPerPost));
     await operator.getByLabel('Reactions').fill('🐦👍🏽, 🏳️‍🌈');
     await operator.getByRole('button', { name: 'Save' }).click();
     await expectOffered('❤️ 🐦 👍 🏳️‍🌈');
