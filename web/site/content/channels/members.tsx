@@ -43,7 +43,12 @@ export function ChannelMembers(props: ChannelProps) {
   return (
     <>
       <PageHeader title={name} hasBack parentPath={`/channels/${id}`} />
-      <div class="tabs community-tabs channel-tabs" role="group" aria-label={t('common.people')}>
+      <div
+        class="tabs community-tabs channel-tabs"
+        role="group"
+        aria-label={t('common.people')}
+        data-may-post={props.channel.viewerMayPost}
+      >
         {(shown.length > 0 ? shown : [tab]).map((each) => (
           <button key={each} type="button" aria-pressed={each === tab} onClick={() => navigate(membersPath(id, each), { replace: true })}>
             {tabs[each]} {each === 'REQUESTED' && <Badge count={requestCount} />}
