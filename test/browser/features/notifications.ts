@@ -91,6 +91,40 @@ export function notifications(stage: () => Stage): void {
     await expect.poll(() => ada.ask('{ unreadNotificationGroups }')).toEqual({ unreadNotificationGroups: 0 });
   });
 
+  test('what arrives while the reader is further down stays unread until they scroll up', async () => {
+    const [ada] = await signUp(stage().system.urls[0], 'news_dot');
+    for (const fan of fans) await fan.post('Earlier, @news_dot');
+    const window = await open(ada, '/notifications');
+    await expect.poll(() => ada.ask('{ unreadNotificationGroups }')).toEqual({ unreadNotificationGroups: 0 });
+    await window.evaluate('scrollTo(0, 900)');
+    for (const text of ['First', 'Second']) {
+      await fans[0]!.post(`${text} @news_dot`);
+      await rowsOf(window).filter({ hasText: text }).waitFor({ state: 'attached' });
+    }
+    await link(window, 'Notifications 2 unread').waitFor();
+    await window.evaluate('scrollTo(0, 0)');
+    await expect.poll(() => ada.ask('{ unreadNotificationGroups }')).toEqual({ unreadNotificationGroups: 0 });
+  });
+
+  test('the tab of mentions reads a mention, and leaves a like unread', async () => {
+    const [ada] = await signUp(stage().system.urls[0], 'news_eve');
+    const { id } = await ada.post('Liked');
+    const window = await open(ada, '/notifications');
+    await window.getByRole('button', { name: 'Mentions' }).click();
+    await fans[0]!.act('like', `id: "${id}"`);
+    await link(window, 'Notifications 1 unread').waitFor();
+    await fans[0]!.post('Hello @news_eve');
+    await window.locator('.notification-row.new').waitFor();
+    await expect
+      .poll(async () => (await readEntries(ada)).map(({ latest, isNew }) => [latest.kind, isNew]))
+      .toEqual([
+        ['MENTION', false],
+        ['LIKE', true],
+      ]);
+    await link(window, 'Notifications 1 unread').waitFor();
+    expect(await window.locator('.notification-row.new').count()).toBe(1);
+  });
+
   test('an approved follower is told, and the open profile follows', async () => {
     const [ada, ben] = await signUp(stage().system.urls[0], 'news_private', 'news_asker');
     await ada.act('lockAccount');

@@ -13,15 +13,19 @@ export type Entry = NotificationGroup & { readonly cursor: string };
 /** If the top of the list grows beyond this, the list starts again. */
 const topSizeMax = 40;
 
-function storeEntry({ cursor, node }: { readonly cursor: string; readonly node: NotificationGroup }): Entry {
-  node.actors.forEach(storeUser);
-  if (node.latest.post) storePost(node.latest.post);
-  return { ...node, cursor };
-}
-
 /** Creates the list for one tab. Entries after `since` are marked as new. */
 export function createNotificationList(tab: Tab, since: string | null) {
   const variables = { only: tab === 'ALL' ? null : tab, since };
+  // An entry stays highlighted after this visit has marked it.
+  const highlighted = new Set<string>();
+
+  function storeEntry({ cursor, node }: { readonly cursor: string; readonly node: NotificationGroup }): Entry {
+    node.actors.forEach(storeUser);
+    if (node.latest.post) storePost(node.latest.post);
+    if (node.isNew) highlighted.add(node.latest.id);
+    return { ...node, cursor, isNew: highlighted.has(node.latest.id) };
+  }
+
   const paged = createPaged(notificationsQuery, variables, storeEntry);
   // An entry that has moved to the top is still on the older page where it was loaded.
   const pages = computed(() => {

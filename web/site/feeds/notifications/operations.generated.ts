@@ -20,6 +20,7 @@ export type NotificationGroup = {
   readonly isCountCapped: boolean;
   readonly actors: ReadonlyArray<Author>;
   readonly latest: {
+    readonly id: string;
     readonly kind: NotificationKind;
     readonly createdAt: string;
     readonly emoji: string | null;
@@ -47,7 +48,7 @@ export type NotificationGroup = {
     } | null;
   };
 };
-export const notificationGroupFragment = "fragment NotificationGroup on NotificationGroup{id isNew(since:$since)count actorCount isCountCapped actors{...Author}latest{kind createdAt emoji isNewMember post{...Post}reply:post{parent:inReplyTo{text contentWarning sensitive viewerFilters{title action contexts}media{description}}}thread{...ThreadActivity}channel{id name}removal{postedAt reason post{text contentWarning}}}}";
+export const notificationGroupFragment = "fragment NotificationGroup on NotificationGroup{id isNew(since:$since)count actorCount isCountCapped actors{...Author}latest{id kind createdAt emoji isNewMember post{...Post}reply:post{parent:inReplyTo{text contentWarning sensitive viewerFilters{title action contexts}media{description}}}thread{...ThreadActivity}channel{id name}removal{postedAt reason post{text contentWarning}}}}";
 
 export type NotificationsQuery = {
   readonly page: {
@@ -75,3 +76,8 @@ export type MarkNotificationsReadMutation = { readonly result: { readonly userEr
 export const markNotificationsReadMutation = (
   "mutation($upTo:String!){result:markNotificationsRead(upTo:$upTo){userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<MarkNotificationsReadMutation, { readonly upTo: string }>;
+
+export type MarkNotificationReadMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
+export const markNotificationReadMutation = (
+  "mutation($id:ID!){result:markNotificationRead(id:$id){userErrors{...UserError}}}" + userErrorFragment
+) as Operation<MarkNotificationReadMutation, { readonly id: string }>;

@@ -24,12 +24,11 @@ import { ChannelNotificationRow } from './channel-row.tsx';
 import { NotificationRow } from './row.tsx';
 import { ThreadNotificationRow } from './thread-row.tsx';
 import { changePrivacyMutation } from '../../identity/privacy/operations.generated.ts';
-import { markNotificationsReadMutation, readMarkerQuery } from './operations.generated.ts';
+import { useMarkRead } from './mark-read.ts';
+import { readMarkerQuery } from './operations.generated.ts';
 import { ScheduleFailureNotice } from '../../content/scheduled-posts/failure-notice.tsx';
 import { useWatchedPosts } from '../../content/edits/use-changes.ts';
-import { mutateOnce } from '../../model/mutate.ts';
 import { cachedPost } from '../../model/posts.ts';
-import { refreshUnreadCount, unread } from '../../model/unread.ts';
 
 const tabs = { ALL: t('notifications.all'), MENTIONS: t('notifications.mentions'), STRANGERS: t('notifications.filtered') };
 
@@ -98,8 +97,7 @@ function NotificationList({ tab, since }: { readonly tab: Tab; readonly since: s
   const list = useViewCache(`news ${tab} ${changedAt.value}`, () => createNotificationList(tab, since));
   const top = list.pages.value[0] ?? [];
   useEffect(list.refreshIfChanged, [list, lastChange.value]);
-  // All tabs share one read marker, so only the unfiltered tab advances it.
-  useMarkRead(tab === 'ALL' && (unread.value > 0 || top.some(({ isNew }) => isNew)) ? top[0]?.cursor : undefined);
+  useMarkRead(tab, top);
   return (
     <>
       {preferences.value?.privacy.strangersApart === false && <FilterSuggestion entries={top} />}
@@ -112,21 +110,6 @@ function NotificationList({ tab, since }: { readonly tab: Tab; readonly since: s
       />
     </>
   );
-}
-
-/** Marks an entry and all older ones as read, once the browser's tab is visible. */
-function useMarkRead(upTo: string | undefined): void {
-  useEffect(() => {
-    if (upTo === undefined) return undefined;
-    const mark = () => {
-      if (document.hidden) return;
-      unread.value = 0;
-      void mutateOnce(markNotificationsReadMutation, { upTo }).then(refreshUnreadCount, () => undefined);
-    };
-    mark();
-    document.addEventListener('visibilitychange', mark);
-    return () => document.removeEventListener('visibilitychange', mark);
-  }, [upTo]);
 }
 
 /** `onGone` is called if its post is deleted, because a thread's entry then shows an earlier reply. */
