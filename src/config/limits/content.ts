@@ -130,7 +130,7 @@ export const contentLimits = {
   /** The members that a group of likes, reposts, follows or records counts, because it can be any size. The schema also states it. */
   groupMembersCountedMax: 1_000,
   /** How long a subscriber's badge can include a post that someone else has deleted. The schema also states it. */
-  badgeRecheckMs: 20_000,
+  badgeRecheckMs: 10_000,
   /** The groups above the read marker that a badge examines, and the filtered mentions that the Mastodon API turns into requests. */
   notificationsScannedMax: 2_000,
   /** Graphemes in a display name. */

@@ -5,7 +5,7 @@ import { parsePostId } from '../../model/values/post-id.ts';
 const choice = {
   generation: 8,
   fields: { threadId: field.id(parsePostId) },
-  affects: [],
+  affects: ['subscriptions'],
   ifUndone: 'harmless',
   redaction: { placeholder: true },
 } as const;

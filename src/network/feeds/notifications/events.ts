@@ -6,7 +6,7 @@ export const notificationEvents = {
   NotificationSenderAccepted: defineEvent('NotificationSenderAccepted', {
     generation: 5,
     fields: { senderId: field.userId },
-    affects: [],
+    affects: ['subscriptions'],
     ifUndone: 'harmless',
     redaction: { placeholder: true },
   }),

@@ -54,11 +54,14 @@ export const noFilter = (groupThreads: boolean): FilterSql => ({
   excluded: 'null::jsonb',
 });
 
-/** Edits, ended polls, new posts and threads never count as coming from strangers, because the recipient chose what they are about. */
+/**
+ * Edits, ended polls, new posts and threads never count as coming from strangers, because the recipient chose what they are about. `THREAD`
+ * stays among the kinds, so that the replies which it replaces are not listed a second time.
+ */
 const kindsByList: Readonly<Record<NotificationList, readonly NotificationKind[]>> = {
   ALL: allKinds,
   MENTIONS: ['MENTION', 'REPLY', 'CONVERSATION', 'QUOTE'],
-  STRANGERS: allKinds.filter((kind) => kind !== 'EDIT' && kind !== 'POLL' && kind !== 'POST' && kind !== 'THREAD'),
+  STRANGERS: allKinds.filter((kind) => kind !== 'EDIT' && kind !== 'POLL' && kind !== 'POST'),
 };
 
 /** Applies `clearedUpTo`, which is a bound instead of a parameter. */

@@ -24,7 +24,7 @@ export const privacyEvents = {
     fields: { choice: field.nonEmptyText.as<PrivacyChoice>(), on: field.boolean },
     oldest: ({ choice }) => (choice === 'indexable' ? { version: 2, generation: 6 } : { version: 1, generation: 4 }),
     upcasters: { 1: (fields) => fields },
-    affects: [],
+    affects: ['subscriptions'],
     ifUndone: keepPrivate,
     ifLost: {
       recreate: [

@@ -61,6 +61,7 @@ export async function checkGroups(system: WholeSystem, user: Member, pageSize: n
       // These leave out the posts that were read in their thread.
       expect(entry.count).toBeGreaterThanOrEqual(members.filter(({ read }) => !read.isMarked).length);
       expect(entry.count).toBeLessThanOrEqual(members.length);
+      expect(entry.actors[0]!.handle).toBe(handles[0]);
       expect(handles).toEqual(expect.arrayContaining(entry.actors.map(({ handle }) => handle)));
     } else
       expect(entry).toMatchObject({
@@ -69,6 +70,10 @@ export async function checkGroups(system: WholeSystem, user: Member, pageSize: n
         actors: handles.slice(0, 8).map((handle) => ({ handle })),
       });
   }
+  const { strangersApart } = (await user.ask('{ privacy { strangersApart } }')).privacy;
+  const filtered = strangersApart ? (await readEntries(user, 100, 'only: STRANGERS')).map(({ latest }) => latest.id) : [];
+  const listed = new Set([...expected.values()].flat().map(idOf));
+  expect(filtered.filter((id) => listed.has(id))).toEqual([]);
   const order = entries.filter(({ latest }) => latest.kind !== 'THREAD').map(({ latest }) => latest.id);
   expect(order).toEqual(order.toSorted().toReversed());
 

@@ -128,8 +128,11 @@ test('a channel’s new posts form one entry, which counts those that are unread
   expect(await newPosts()).toEqual(['POST 3 third', ...['three', 'two', 'one'].map((text) => `MENTION 1 ${text} @${ann.handle}`)]);
   await ann.ask(`mutation { markPostsRead(ids: ["${first.id}"]) { __typename } }`);
   expect((await newPosts())[0]).toBe('POST 2 third');
+  const last = await post(ben, 'last');
+  await ann.ask(`mutation { markPostsRead(ids: ["${last.id}"]) { __typename } }`);
+  expect((await newPosts())[0]).toBe('POST 3 last (read)');
   await ann.ask('mutation { markAllChannelsRead { __typename } }');
-  expect(await newPosts()).toMatchObject({ 0: 'POST 1 third (read)', length: 4 });
+  expect(await newPosts()).toMatchObject({ 0: 'POST 1 last (read)', length: 4 });
 });
 
 test('an approved follower is told once for each request, while the follow lasts', async () => {
@@ -173,6 +176,24 @@ test('a subscription on another gateway keeps the badge right as notifications a
   await expectBadge(1);
   await toward(ada, 'block', cyd);
   await expectBadge(0);
+  await reply(ben, 'another reply', thread);
+  await expectBadge(1);
+  await act(ada, 'unfollowThread', thread);
+  await expectBadge(0);
+  await act(ben, 'repost', post);
+  await expectBadge(1);
+  await act(ada, 'deletePost', post);
+  await expectBadge(0);
+});
+
+test('with strangers apart, a stranger’s reply in a followed thread is only in the thread’s entry', async () => {
+  const [ada, ben] = [await join(), await join()];
+  const thread = await ada.post('thread');
+  await ada.act('changePrivacy', 'strangersApart: true');
+  await act(ada, 'followThread', thread);
+  await reply(ben, 'reply', thread);
+  expect(await listOf(ada)).toEqual(['THREAD 1 reply']);
+  expect(await ada.ask('{ unreadNotificationGroups(only: STRANGERS) }')).toEqual({ unreadNotificationGroups: 0 });
 });
 
 test('a subscriber’s badge drops when an unread mention is deleted, and a subscriber without unread ones hears nothing of it', async () => {

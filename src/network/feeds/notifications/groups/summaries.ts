@@ -3,11 +3,11 @@ import { comparePositions, positionParameter, unpackPosition, type Position } fr
 import { textArray } from '../../../../projections/postgres/database.ts';
 import { filterValues } from '../filter.ts';
 import { passesFilters, type FilterCheck } from '../new-posts.ts';
-import type { BareRow } from '../notification.ts';
+import { causeOf, type BareRow } from '../notification.ts';
 import { membersOf, sampleSize, selectMembers, type Members } from './members-sql.ts';
 import { keyIn, type GroupList } from './scan.ts';
 
-/** A group, with only the members that its recipient can see. Of a thread or a channel, it counts the posts that they have not read. */
+/** A group, with only the members that its recipient can see. Of a thread or a channel, it counts the latest post and the unread ones. */
 export interface Summary {
   /** If the group has a newer member than the row that was asked about, this is that row with the member's position, time and actor. */
   readonly latest: BareRow;
@@ -72,13 +72,15 @@ function readMembers(list: GroupList, type: Members, rows: readonly BareRow[], {
 function toSummary(row: BareRow, examined: readonly Member[]): Summary {
   const max = membersOf(row).max();
   const shown = examined.filter(({ is_shown, details }) => is_shown && (!details?.filterCheck || passesFilters(details.filterCheck)));
-  const counted = shown.filter(({ is_read }) => !is_read).slice(0, max);
-  const actors = counted.length > 0 ? [...new Set(counted.map(({ actor }) => actor))] : [row.actor];
+  const latest = newerOf(row, shown[0]);
+  const latestPlace = positionParameter(causeOf(latest));
+  const counted = [latest, ...shown.filter(({ place, is_read }) => !is_read && place !== latestPlace)].slice(0, max);
+  const actors = [...new Set(counted.map(({ actor }) => actor))];
   const total = examined[0]?.total ?? examined.length;
   const unlisted = Math.min(total, max) - Math.min(examined.length, max);
   return {
-    latest: newerOf(row, shown[0]),
-    count: (counted.length || 1) + unlisted,
+    latest,
+    count: counted.length + unlisted,
     actorCount: actors.length + unlisted,
     isCountCapped: total > max,
     actorIds: actors.slice(0, sampleSize),

@@ -73,12 +73,12 @@ export class NotificationWatchers {
     });
   }
 
-  /** Finds the events that take a notification away. */
+  /** Finds the events that take a notification away. Whoever caused a general change hears of it at once. */
   async onEvents(events: readonly FeedEvent[]): Promise<void> {
     this.#position = events.at(-1)!.position;
     const concerned = events.map(({ event, user }) => usersConcernedBy(event, user, this.#ports.namespace));
-    for (const user of new Set(concerned.filter((users) => users !== 'everyone').flat())) this.onChange(user);
-    for (const { event, user } of events) if (event.type === 'PostDeleted') this.onChange(user);
+    for (const user of new Set(concerned.flatMap((users, index) => (users === 'everyone' ? events[index]!.user : users))))
+      this.onChange(user);
     if (concerned.includes('everyone')) this.#generalChanges += 1;
   }
 
