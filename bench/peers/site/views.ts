@@ -73,6 +73,7 @@ export function notificationView(row: NotificationRow, viewer: string): object {
     isCountCapped: false,
     actors: row.actors.map((actor) => userView(...actor)),
     latest: {
+      id: `${entry}-${viewer}`,
       kind,
       emoji: kind === 'LIKE' ? '❤️' : null,
       createdAt: notified_at.toISOString(),
