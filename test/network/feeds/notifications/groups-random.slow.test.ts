@@ -40,7 +40,7 @@ async function pileOn(users: readonly Member[]): Promise<void> {
   const author = oneOf(users);
   const { id: postId } = await author.post('Look');
   for (const user of users) {
-    await user.act(oneOf(['like', 'repost']), `id: "${postId}"`);
+    for (const mutation of ['like', 'repost']) await user.act(mutation, `id: "${postId}"`);
     const record = { recordId: uuidV7(), collection: oneOf(['cheers', 'stars']), key: postId, postId, notify: idOf(author.handle) };
     await send(user.handle, { type: 'CreateRecord', ...record });
   }
