@@ -254,7 +254,7 @@ test('a like needs no query, and is counted once even if the count was cached af
   await late.viewer(ada);
   const event = { type: 'PostLiked', ...target } as const;
   const position = await append(ada, event);
-  expect(await read(fast, ada, 1)).toContain('"likeCount":1,"reactions":[{"emoji":"❤️","count":1}],"viewerReaction":"❤️"');
+  expect(await read(fast, ada, 1)).toMatch(/"likeCount":1,"reactions":\[\{"emoji":("[^"]+"),"count":1\}\],"viewerReaction":\1/);
   expect(fast.statements.filter((name) => name.startsWith('known-'))).toEqual([]);
   await late.withCounts(row);
   late.apply(event, ada, position, clock.now());

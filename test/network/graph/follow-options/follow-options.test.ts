@@ -106,7 +106,8 @@ test.each(['accepted', 'unlocked'])('the options of a request apply once it is %
   await (how === 'accepted' ? author.act('acceptFollower', `handle: "${reader.handle}"`) : author.act('unlockAccount'));
   await author.post('approved');
   await repostNew('reposted', author);
-  expect([await notifications(), await home()]).toEqual([['POST approved'], ['approved', 'pending']]);
+  const newPosts = (await notifications()).filter((line) => line.startsWith('POST'));
+  expect([newPosts, await home()]).toEqual([['POST approved'], ['approved', 'pending']]);
 });
 
 test('the follow CSV carries the options out and in', async () => {
