@@ -3,7 +3,7 @@ import { field } from '../../../events/fields.ts';
 import { parsePostId, type PostId } from '../../model/values/post-id.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { accept, defineCommand } from '../../../actors/decider.ts';
-import { parseEmoji } from '../../model/values/emoji.ts';
+import { parseEmoji } from '../../../text/emoji.ts';
 
 // Likes, reposts and bookmarks. No decision depends on them, so they are not part of the actor state: every command appends an event, and
 // the read models ignore duplicates. The gateway has already looked up the post's author and checked that the user may see the post.

@@ -6,7 +6,7 @@ import { requireOperator } from '../../model/operators.ts';
 import { fail, type Result } from '../../model/result.ts';
 import type { PostCounts, PostRow } from '../../model/rows/post-row.ts';
 import { rethrowAsApiError } from '../../model/settings/append-failure.ts';
-import { heart, parseEmoji } from '../../model/values/emoji.ts';
+import { heart, parseEmoji } from '../../../text/emoji.ts';
 import { reactionEmojis, shownEmoji } from './setting.ts';
 
 export interface ReactionCount {

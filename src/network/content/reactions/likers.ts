@@ -8,7 +8,7 @@ import type { Context } from '../../model/context.ts';
 import { createPageLoader } from '../../model/loaders/page-loader.ts';
 import type { UserRow } from '../../model/rows/user-row.ts';
 import { live } from '../../model/sql/live-schema.ts';
-import { heart } from '../../model/values/emoji.ts';
+import { heart } from '../../../text/emoji.ts';
 import type { PostId } from '../../model/values/post-id.ts';
 import { describeOfferedEmojis, findOfferedEmoji } from './emojis.ts';
 import { reactionEmojis } from './setting.ts';

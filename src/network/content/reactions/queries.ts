@@ -9,7 +9,7 @@ import { plainArray, type Queryable } from '../../../projections/postgres/databa
 import { live } from '../../model/sql/live-schema.ts';
 import { sharedStatement } from '../../model/sql/shared-statement.ts';
 import type { ViewerMarks } from '../../model/rows/viewer-state.ts';
-import { heart } from '../../model/values/emoji.ts';
+import { heart } from '../../../text/emoji.ts';
 import type { RepostTime } from '../../model/values/repost-time.ts';
 
 /** Returns one result per post, in the same order. */

@@ -1,6 +1,6 @@
 import type { CurrentSettings } from '../../model/settings/current-settings.ts';
 import { FollowedSetting } from '../../model/settings/site-setting.ts';
-import { heart } from '../../model/values/emoji.ts';
+import { heart } from '../../../text/emoji.ts';
 
 const defaults = [heart, '👍', '😂', '🎉', '😮', '😢'];
 

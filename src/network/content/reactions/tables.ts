@@ -1,7 +1,7 @@
 import { readModelTable } from '../../model/declarations/table.ts';
 import { wasDeleted } from '../../identity/accounts/inactive-accounts.ts';
 import { hasNoPost, hasPost } from '../../model/declarations/post-removal.ts';
-import { heart } from '../../model/values/emoji.ts';
+import { heart } from '../../../text/emoji.ts';
 import { ifFollowersOnly } from '../narrowing/events.ts';
 
 // Reactions to existing posts. A reaction that is recorded after the post's deletion adds no row.

@@ -1,6 +1,6 @@
 import { addedRows, type Recreation } from '../../model/declarations/loss-rule.ts';
 import type { AnyEvent, Withdrawal } from '../../model/declarations/undo-rule.ts';
-import { heart } from '../../model/values/emoji.ts';
+import { heart } from '../../../text/emoji.ts';
 
 /** A recovery may lose a new like, but it brings back neither a like that was removed nor an emoji that was replaced. */
 export const keepLikeChanges: Withdrawal = {

@@ -1,7 +1,6 @@
 import type { LogId, UserId } from '../../../events/ids.ts';
 import { unpackPosition, type Position } from '../../../events/position.ts';
 import type { DataJson } from '../values/data.ts';
-import type { EmojiCounts } from '../values/emoji.ts';
 import type { Image } from '../values/image.ts';
 import type { Poll } from '../values/poll.ts';
 import type { LinkPreview } from '../values/link-preview.ts';
@@ -14,6 +13,9 @@ import type { RemoteContent } from '../values/remote.ts';
 import type { PostChannel } from '../values/channel.ts';
 import { restrictedToSql, type RestrictedAudience } from '../values/audience.ts';
 import type { ResolvedName } from '../values/resolved-names.ts';
+
+/** The number of a post's likes with each emoji, except the heart. It has no count of 0. */
+export type EmojiCounts = Readonly<Record<string, number>>;
 
 /** A post with its author. If you add a field, the compiler points at each function that has to set it. */
 export interface PostRow extends PostCounts {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { UserEvent } from '../../../../src/events/event-types.ts';
 import type { ReactionType } from '../../../../src/network/content/reactions/commands.ts';
-import { parseEmoji } from '../../../../src/network/model/values/emoji.ts';
+import { parseEmoji } from '../../../../src/text/emoji.ts';
 import { annRegistered, bob, given, post1 } from '../../../support/given.ts';
 
 const post = { postId: post1, authorId: bob };

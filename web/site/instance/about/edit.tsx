@@ -1,6 +1,6 @@
 import { useId, useRef, useState } from 'preact/hooks';
 import { languageNames } from '../../../../src/i18n/text.ts';
-import { parseEmoji } from '../../../../src/network/model/values/emoji.ts';
+import { parseEmoji } from '../../../../src/text/emoji.ts';
 import { graphemesOf } from '../../../../src/text/graphemes.ts';
 import { ApiError, execute } from '../../../base/api.ts';
 import { language, t } from '../../../base/texts.ts';

@@ -4,7 +4,7 @@ import { findOfferedEmoji } from '../../../content/reactions/emojis.ts';
 import { likePost, repost, undoRepost, unlikePost } from '../../../content/reactions/service.ts';
 import { likeMessage, unlikeMessage } from '../../../messaging/direct-messages/service/write.ts';
 import type { Context } from '../../../model/context.ts';
-import { heart, parseEmoji } from '../../../model/values/emoji.ts';
+import { heart, parseEmoji } from '../../../../text/emoji.ts';
 import type { PostId } from '../../../model/values/post-id.ts';
 import type { ActivityHandler } from '../../stores/actors/incoming.ts';
 import { findActivityUri, findLikeEmoji } from '../../delivery/ledger/queries.ts';

@@ -4,7 +4,7 @@ import { toIsoTime } from '../../../../platform/iso-time.ts';
 import { isLocalOnly } from '../../../identity/privacy/reach.ts';
 import type { Context } from '../../../model/context.ts';
 import { live } from '../../../model/sql/live-schema.ts';
-import { heart } from '../../../model/values/emoji.ts';
+import { heart } from '../../../../text/emoji.ts';
 import { findActorById } from '../../stores/actors/queries.ts';
 import { findObjectUri } from '../../stores/objects/queries.ts';
 import { expireAll, findActivityUri, findLikeEmoji, isRetracted, recordRetraction, replaceActivity } from './queries.ts';

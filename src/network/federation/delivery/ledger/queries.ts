@@ -1,6 +1,6 @@
 import type { UserId } from '../../../../events/ids.ts';
 import type { Queryable } from '../../../../projections/postgres/database.ts';
-import { heart } from '../../../model/values/emoji.ts';
+import { heart } from '../../../../text/emoji.ts';
 import { shortHash } from '../../stores/actors/commands.ts';
 import { sharedLookup } from '../../server/shared-lookup.ts';
 

@@ -1,4 +1,5 @@
-import { heart, type EmojiCounts } from '../../../model/values/emoji.ts';
+import type { EmojiCounts } from '../../../model/rows/post-row.ts';
+import { heart } from '../../../../text/emoji.ts';
 import type { PostId } from '../../../model/values/post-id.ts';
 import type { EventOf } from '../../../../events/event-types.ts';
 import type { reactionEvents } from '../../../content/reactions/events.ts';

@@ -11,7 +11,7 @@ import type { TimelineIndex } from '../memory/timeline-index.ts';
 import type { AccountDeletions } from './deletions.ts';
 import type { ViewerCache } from './viewers.ts';
 import { moveLike, type LikeEvent } from './like-emojis.ts';
-import { heart } from '../../../model/values/emoji.ts';
+import { heart } from '../../../../text/emoji.ts';
 import { RowCache } from './row-cache.ts';
 import type { ResolvedPost } from '../../../model/rows/resolved-post.ts';
 import { when, type MaybePromise } from '../../../../platform/maybe-promise.ts';

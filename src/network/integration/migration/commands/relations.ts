@@ -3,7 +3,7 @@ import type { UserEvent } from '../../../../events/event-types.ts';
 import { field } from '../../../../events/fields.ts';
 import type { BlocksState } from '../../../graph/blocks/commands.ts';
 import type { FollowState } from '../../../graph/follows/commands.ts';
-import { parseEmoji } from '../../../model/values/emoji.ts';
+import { parseEmoji } from '../../../../text/emoji.ts';
 import { parsePostId } from '../../../model/values/post-id.ts';
 import { checkMigratedAccount, initialMigrationState, migrationHandlers, subjectOf, type MigrationState } from './state.ts';
 

@@ -1,5 +1,5 @@
 import { live } from '../../../model/sql/live-schema.ts';
-import { heart } from '../../../model/values/emoji.ts';
+import { heart } from '../../../../text/emoji.ts';
 import type { Batch } from '../batch.ts';
 import { named, notFound } from '../outcome.ts';
 import { findByPair } from '../queries.ts';

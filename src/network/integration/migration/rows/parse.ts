@@ -9,7 +9,7 @@ import { parseBio, toValidName } from '../../../identity/accounts/names.ts';
 import { parseHandleInput } from '../../../model/lookups.ts';
 import { channelAccesses, channelPostings } from '../../../model/values/channel.ts';
 import { encodeData } from '../../../model/values/data-input.ts';
-import { heart, parseEmoji } from '../../../model/values/emoji.ts';
+import { heart, parseEmoji } from '../../../../text/emoji.ts';
 import type { Rejected } from '../outcome.ts';
 import { readBoolean, readChoice, readDate, readId, readOptionalId, readText, required, toId, type Fields } from './fields.ts';
 import {

@@ -13,6 +13,3 @@ export function parseEmoji(text: string): string | undefined {
   const emoji = text.replaceAll(variations, '').replaceAll(/[\p{Emoji}--\p{Emoji_Presentation}]/gv, '$&\uFE0F');
   return /^\p{RGI_Emoji}$/v.test(emoji) ? emoji : undefined;
 }
-
-/** The number of a post's likes with each emoji, except the heart. It has no count of 0. */
-export type EmojiCounts = Readonly<Record<string, number>>;
