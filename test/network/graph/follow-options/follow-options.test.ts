@@ -106,7 +106,7 @@ test.each(['accepted', 'unlocked'])('the options of a request apply once it is %
   await (how === 'accepted' ? author.act('acceptFollower', `handle: "${reader.handle}"`) : author.act('unlockAccount'));
   await author.post('approved');
   await repostNew('reposted', author);
-  const newPosts = (await notifications()).filter((line) => line.startsWith('POST'));
+  const newPosts = (await notifications()).filter((line: string) => line.startsWith('POST'));
   expect([newPosts, await home()]).toEqual([['POST approved'], ['approved', 'pending']]);
 });
 
