@@ -6,7 +6,7 @@ import { accept, defineCommand } from '../../../actors/decider.ts';
 import { parseEmoji } from '../../../text/emoji.ts';
 
 // Likes, reposts and bookmarks. No decision depends on them, so they are not part of the actor state: every command appends an event, and
-// the read models ignore duplicates. The gateway has already looked up the post's author and checked that the user may see the post.
+// the read models ignore duplicates. The gateway has already looked up the post's author and checked the user's access.
 
 export type ReactionType = 'LikePost' | 'UnlikePost' | 'Repost' | 'UndoRepost' | 'BookmarkPost' | 'RemoveBookmark';
 
