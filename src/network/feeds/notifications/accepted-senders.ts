@@ -1,7 +1,7 @@
 import { wasDeleted } from '../../identity/accounts/inactive-accounts.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import { readModelTable } from '../../model/declarations/table.ts';
-import type { UserSql } from '../../visibility/accounts-sql.ts';
+import { doesFollow, type UserSql } from '../../visibility/accounts-sql.ts';
 
 /** The exceptions to the privacy setting `strangersApart`. Muting or blocking a sender withdraws the exception. */
 export const acceptedSenders = readModelTable({
@@ -18,5 +18,9 @@ export const acceptedSenders = readModelTable({
   onAccountDeletion: { deleteBy: ['user_id', 'sender_id'] },
 });
 
-export const hasAcceptedSender = (recipient: UserSql, sender: UserSql): string =>
+const hasAcceptedSender = (recipient: UserSql, sender: UserSql): string =>
   `exists (select from ${live}.accepted_senders where (user_id, sender_id) = (${recipient}, ${sender}) offset 0)`;
+
+/** An SQL condition: the sender is no stranger to the recipient. */
+export const isKnownSender = (recipient: UserSql, sender: UserSql): string =>
+  `(${doesFollow(recipient, sender)} or ${hasAcceptedSender(recipient, sender)})`;

@@ -9,6 +9,8 @@ import { isUnseen, seenIn, threadStart } from '../channel-activity/read-sql.ts';
 import { isImported } from './new-posts.ts';
 import { isMarkedSql, readMarkerSql } from './read-markers.ts';
 import { repeatState } from './repeats-sql.ts';
+import { hasChosen } from '../../identity/privacy/table.ts';
+import { isKnownSender } from './accepted-senders.ts';
 import type { Source } from './source.ts';
 import { isAlsoMention } from './stored.ts';
 import { selectNotified } from './table.ts';
@@ -39,7 +41,7 @@ const hasRead = (recipient: UserSql, reply: string): string => `(${isMarkedSql(r
 function notifiesOtherwise(recipient: UserSql): string {
   const asNewPost = `posts.parent_author_id = posts.author_id and posts.channel_id is null and exists (select from ${live}.follow_options chosen
     where (follower, followee, option) = (${recipient}, posts.author_id, 'notify') and chosen.place < posts.place)`;
-  return `coalesce((select not ${isAboutWholeThread('notified', 'posts', 'thread.id')} from ${selectNotified(recipient, 'posts.place')} and not is_channel_reply),
+  return `coalesce((select not ${joinsThread(recipient, 'notified', 'posts', 'thread.id')} from ${selectNotified(recipient, 'posts.place')} and not is_channel_reply),
     (select ${isAlsoMention(recipient)} from (select posts.id as post_id, posts.place) event) or (${asNewPost}) is true)`;
 }
 
@@ -47,13 +49,17 @@ function notifiesOtherwise(recipient: UserSql): string {
 export const belongsToThread = (recipient: UserSql): string =>
   `(posts.author_id <> ${recipient} and ${concerns(recipient)} and not ${notifiesOtherwise(recipient)}) is true`;
 
-/** Of the replies that address a user, only those to one of their own replies are personal enough to stay outside a thread that they follow. */
-const isAboutWholeThread = (notification: string, reply: string, thread: string): string =>
-  `(${notification}.kind = 'CONVERSATION' or ${notification}.kind = 'REPLY' and ${reply}.in_reply_to = ${thread})`;
+/**
+ * A thread that a user follows takes in the replies that address them, with two exceptions. Those to one of their own replies are personal,
+ * and following a thread must not let strangers past the user's filter.
+ */
+const joinsThread = (recipient: UserSql, notification: string, reply: string, thread: string): string =>
+  `((${notification}.kind = 'CONVERSATION' or ${notification}.kind = 'REPLY' and ${reply}.in_reply_to = ${thread})
+    and (not ${hasChosen(recipient, 'strangersApart')} or ${isKnownSender(recipient, `${notification}.actor`)}))`;
 
 /** A condition on the `REPLY` or `CONVERSATION` in the row `event`, and its reply `post`: `THREAD` takes its place. */
 export const isReplacedByThread = (recipient: UserSql): string => `exists (select from ${followedBy(recipient)}
-  and followed.thread_id = ${threadOf('post.id')} and followed.place < event.place and ${isAboutWholeThread('event', 'post', 'followed.thread_id')}
+  and followed.thread_id = ${threadOf('post.id')} and followed.place < event.place and ${joinsThread(recipient, 'event', 'post', 'followed.thread_id')}
   and (select not ${isImported} from (select post.migrated_id, post.remote, post.created_at, post.id) posts) offset 0)`;
 
 /**

@@ -4,7 +4,7 @@ import { hasRequested } from '../../graph/follow-requests/queries.ts';
 import { hasChosen } from '../../identity/privacy/table.ts';
 import { doesFollow, isHidden, isLimited, type UserSql } from '../../visibility/accounts-sql.ts';
 import { canBeNotifiedOf } from '../../visibility/sql.ts';
-import { hasAcceptedSender } from './accepted-senders.ts';
+import { isKnownSender } from './accepted-senders.ts';
 import { groupsThreads, matchesFilter, type FilterSql } from './filter.ts';
 import { moderationKinds } from './notification.ts';
 import { ofPost } from './source.ts';
@@ -41,14 +41,13 @@ const passesRulesOfPost = (recipient: UserSql, filter: FilterSql): string => `
  * go to the list `STRANGERS`. Neither applies to updates of a post that the recipient chose, or to decisions of moderators and channels.
  */
 function isInWantedList(recipient: UserSql, { includesOrdinary, includesStrangers }: FilterSql): string {
-  const isFollowed = doesFollow(recipient, 'event.actor');
   return `case
     when event.kind in ('EDIT', 'POLL') then true
     when event.kind = any('{${moderationKinds.join()}}') or starts_with(event.kind, 'CHANNEL_') and event.kind <> 'CHANNEL_REQUEST'
       and (event.kind <> 'CHANNEL_INVITATION' or event.actor = ${recipient}) then ${includesOrdinary}
-    when ${isLimited('event.actor')} then ${includesOrdinary} and ${isFollowed}
+    when ${isLimited('event.actor')} then ${includesOrdinary} and ${doesFollow(recipient, 'event.actor')}
     when event.kind in ('POST', 'THREAD', 'CHANNEL_REQUEST') then ${includesOrdinary}
     when ${includesOrdinary} and not ${hasChosen(recipient, 'strangersApart')} then true
-    when ${isFollowed} or ${hasAcceptedSender(recipient, 'event.actor')} then ${includesOrdinary}
+    when ${isKnownSender(recipient, 'event.actor')} then ${includesOrdinary}
     else ${includesStrangers} end`;
 }

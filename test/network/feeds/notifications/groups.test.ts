@@ -186,14 +186,16 @@ test('a subscription on another gateway keeps the badge right as notifications a
   await expectBadge(0);
 });
 
-test('with strangers apart, a stranger’s reply in a followed thread is only in the thread’s entry', async () => {
+test('with strangers apart, a stranger’s reply to the viewer stays filtered, although they follow the thread', async () => {
   const [ada, ben] = [await join(), await join()];
   const thread = await ada.post('thread');
   await ada.act('changePrivacy', 'strangersApart: true');
   await act(ada, 'followThread', thread);
   await reply(ben, 'reply', thread);
-  expect(await listOf(ada)).toEqual(['THREAD 1 reply']);
-  expect(await ada.ask('{ unreadNotificationGroups(only: STRANGERS) }')).toEqual({ unreadNotificationGroups: 0 });
+  const filtered = async () => (await readEntries(ada, 20, 'only: STRANGERS')).map(({ latest }) => latest.kind);
+  expect([await listOf(ada), await filtered()]).toEqual([[], ['REPLY']]);
+  await toward(ada, 'follow', ben);
+  expect([await listOf(ada), await filtered()]).toEqual([['THREAD 1 reply'], []]);
 });
 
 test('a subscriber’s badge drops when an unread mention is deleted, and a subscriber without unread ones hears nothing of it', async () => {
