@@ -69,11 +69,13 @@ async function handleConnection(socket: Socket, runOperation: RunOperation, stop
   };
   try {
     const request = parseRequest(await readFirstLine(socket, signal));
-    logger.info({ job: request.job }, 'job started');
+    // A container's health check asks for the status every few seconds.
+    const level = request.job === 'status' ? 'debug' : 'info';
+    logger[level]({ job: request.job }, 'job started');
     // Progress updates are dropped under backpressure, because the next one supersedes them.
     const result = await runOperation(request, { signal, report: (progress) => void (needsDrain || send({ progress })) });
     send({ result: result ?? null });
-    logger.info({ job: request.job }, 'job finished');
+    logger[level]({ job: request.job }, 'job finished');
   } catch (error) {
     if (signal.aborted && !stopping.aborted) logger.info({}, 'job cancelled');
     else if (error instanceof OperationFailed || error instanceof ImportFileError) logger.info({ code: error.code }, 'job rejected');
