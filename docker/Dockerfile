@@ -43,6 +43,7 @@ RUN node -e "import('/app/dist/projections/postgres/embedded/binaries.js').then(
 # The "node" user. A numeric ID lets orchestrators verify that it is not root.
 USER 1000:1000
 EXPOSE 8080
-HEALTHCHECK --interval=10s --timeout=5s --start-period=60s --retries=3 CMD ["starling", "status", "--health-check"]
+# The first start of a new release can rebuild read models, which takes long on a large site.
+HEALTHCHECK --interval=10s --timeout=5s --start-period=1h --retries=3 CMD ["starling", "status", "--health-check"]
 ENTRYPOINT ["starling"]
 CMD ["start"]

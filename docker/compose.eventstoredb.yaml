@@ -16,7 +16,7 @@ services:
 
   eventstoredb:
     # This image is only for amd64. On ARM, use an experimental tag, such as 26.0.3-experimental-arm64-10.0-noble.
-    image: kurrentplatform/kurrentdb:26.0
+    image: &image kurrentplatform/kurrentdb:26.0
     restart: unless-stopped
     security_opt: ['no-new-privileges:true']
     cap_drop: [ALL]
@@ -26,9 +26,10 @@ services:
       KURRENTDB_INSECURE: 'true'
       KURRENTDB_RUN_PROJECTIONS: None
       KURRENTDB_TELEMETRY_OPTOUT: 'true'
-    volumes: ['eventstoredb:/var/lib/kurrentdb', 'eventstoredb-logs:/var/log/kurrentdb']
+    volumes: &volumes ['eventstoredb:/var/lib/kurrentdb', 'eventstoredb-logs:/var/log/kurrentdb']
     networks: [back]
-    ulimits: { nofile: 65536 }
+    depends_on:
+      eventstoredb-owner: { condition: service_completed_successfully }
     stop_grace_period: 60s
     deploy: { resources: { limits: { memory: 2g, cpus: '2' } } }
     healthcheck:
@@ -37,6 +38,19 @@ services:
       timeout: 3s
       retries: 5
       start_period: 60s
+
+  # Images before version 26 ran as another user, whose files the server could not open.
+  eventstoredb-owner:
+    image: *image
+    user: root
+    entrypoint: [chown, -R, 'kurrent:kurrent', /var/lib/kurrentdb, /var/log/kurrentdb]
+    read_only: true
+    security_opt: ['no-new-privileges:true']
+    cap_drop: [ALL]
+    cap_add: [CHOWN, DAC_READ_SEARCH]
+    volumes: *volumes
+    network_mode: none
+    healthcheck: { disable: true }
 
 volumes:
   eventstoredb:

@@ -16,7 +16,6 @@ x-node: &node
   read_only: true
   cap_drop: [ALL]
   tmpfs: ['/tmp:size=64m,mode=1777']
-  ulimits: { nofile: 65536 }
   # Longer than a node's own shutdown timeout of 20 s.
   stop_grace_period: 30s
   healthcheck: &status
@@ -24,7 +23,8 @@ x-node: &node
     interval: 10s
     timeout: 5s
     retries: 3
-    start_period: 60s
+    # The first start of a new release can rebuild read models, which takes long on a large site.
+    start_period: 1h
 
 x-settings: &settings
   STARLING_DATA: /tmp/starling
@@ -69,7 +69,6 @@ x-nats: &nats
   read_only: true
   cap_drop: [ALL]
   networks: [back]
-  ulimits: { nofile: 65536 }
   stop_grace_period: 30s
   deploy: { resources: { limits: { memory: 1g, cpus: '1' } } }
   healthcheck:
@@ -91,7 +90,7 @@ x-nats-settings: &nats-settings
 services:
   balancer:
     <<: *common
-    image: haproxy:3.0.11-alpine
+    image: haproxy:3.2.31-alpine
     read_only: true
     cap_drop: [ALL]
     ports: ['${PUBLISH:-127.0.0.1:8080}:8080']
@@ -100,7 +99,6 @@ services:
       front:
         # A fixed IP address lets the gateways trust X-Forwarded-For from this container only.
         ipv4_address: ${FRONT:-172.31.243}.2
-    ulimits: { nofile: 65536 }
     stop_grace_period: 30s
     deploy: { resources: { limits: { memory: 512m, cpus: '1' } } }
     depends_on: { gateway: { condition: service_started } }
@@ -109,7 +107,7 @@ services:
       interval: 5s
       timeout: 3s
       retries: 3
-      start_period: 90s
+      start_period: 1h
 
   gateway:
     <<: *node
@@ -152,8 +150,9 @@ services:
       STARLING_BACKUP_DAYS:
       STARLING_KEEP_ALIVE:
       STARLING_STOP_DELAY:
-    # Uploads wait in /tmp before they are sent to S3. It is a volume, because videos are too large for memory.
-    volumes: ['media:/pictures', './extension:/extension:ro', '/tmp']
+    volumes: ['media:/pictures', './extension:/extension:ro']
+    # Uploads and backups pass through /tmp, and are too large for memory. Unlike a volume, the container's own files are deleted with it.
+    read_only: false
     tmpfs: []
     networks: [front, back]
     deploy: { replicas: 2, resources: { limits: { memory: 2g, cpus: '2' } } }
@@ -210,9 +209,9 @@ services:
 
   postgres:
     <<: *common
-    image: postgres:18.4-bookworm
-    # Enough for 12 nodes with 16 connections each.
-    command: [-c, max_connections=200, -c, shared_buffers=512MB]
+    image: postgres:18.7-bookworm
+    # Enough for 16 gateways, four projection nodes and a few commands, with 16 connections each.
+    command: [-c, max_connections=400, -c, shared_buffers=512MB]
     environment:
       POSTGRES_USER: starling
       POSTGRES_DB: starling

@@ -12,7 +12,7 @@ import { readConfig, type Config } from '../../src/config/config.ts';
 import { limits } from '../../src/config/limits.ts';
 import { settings } from '../../src/config/settings.ts';
 
-// Static checks of docker/ that need no container engine. See also docs/running/docker.md.
+// Static checks of docker/ that need no container engine. The tests in test/containers run these files.
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const folder = join(root, 'docker');
@@ -158,7 +158,9 @@ describe('the image', () => {
 describe.each(engines)('the cluster with %s', (engine, compose) => {
   const services = Object.entries(compose.services);
 
-  it.each(services)('%s has a health check, resource limits, a restart policy and log rotation', (_, service) => {
+  const servers = services.filter(([name]) => name !== 'eventstoredb-owner');
+
+  it.each(servers)('%s has a health check, resource limits, a restart policy and log rotation', (_, service) => {
     expect(service.healthcheck?.test.length).toBeGreaterThan(1);
     expect(service.deploy?.resources?.limits?.memory).toMatch(/^\d+[mg]$/);
     expect(service.deploy?.resources?.limits?.cpus).toMatch(/^\d+(\.\d+)?$/);
@@ -171,7 +173,7 @@ describe.each(engines)('the cluster with %s', (engine, compose) => {
     const published = services.flatMap(([name, { ports }]) => (ports ?? []).map((port) => [name, interpolate(port, {})]));
     expect(published).toEqual([['balancer', '127.0.0.1:8080:8080']]);
     expect(compose.networks?.['back']?.internal).toBe(true);
-    for (const [name, { networks }] of services) if (name !== 'balancer' && name !== 'gateway') expect(networks, name).toEqual(['back']);
+    for (const [name, { networks }] of servers) if (name !== 'balancer' && name !== 'gateway') expect(networks, name).toEqual(['back']);
   });
 
   it('refers only to existing files, named volumes and services', () => {
@@ -192,8 +194,8 @@ describe.each(engines)('the cluster with %s', (engine, compose) => {
     expect(files).toEqual([join(folder, 'Dockerfile')]);
   });
 
-  it.each(starlingServices(compose))('%s runs our image with reduced privileges and a valid configuration', (_, service) => {
-    expect(service).toMatchObject({ pull_policy: 'never', init: true, read_only: true, cap_drop: ['ALL'] });
+  it.each(starlingServices(compose))('%s runs our image with reduced privileges and a valid configuration', (role, service) => {
+    expect(service).toMatchObject({ pull_policy: 'never', init: true, read_only: role !== 'gateway', cap_drop: ['ALL'] });
     expect(service.user).toBeUndefined();
     expect(Number.parseInt(service.stop_grace_period ?? '', 10) * 1_000).toBeGreaterThan(limits.stopTimeoutMs);
 
@@ -266,6 +268,25 @@ it('uses a NATS version that is safe for replicated concurrent appends, and sets
     for (const key of required) expect(environment, name).toHaveProperty(key);
     expect(environment?.['SERVER_NAME']).toBe(name);
   }
+});
+
+it('gives the NATS chart the same version and settings as docker/nats.conf', () => {
+  const { config, container } = parse(text('../deploy/kubernetes/cluster/nats-values.yaml'));
+  const { authorization: _, ...shared } = config.merge as Record<string, string>;
+  for (const [name, value] of Object.entries(shared)) expect(text('nats.conf').replaceAll('"', '')).toContain(`\n${name}: ${value}\n`);
+  expect(base.services['nats-1']!.image).toBe(`nats:${container.image.tag}`);
+});
+
+it('gives a pod the time that a gateway may need to stop', () => {
+  const seconds = (file: string, pattern: RegExp): number => Number(pattern.exec(text(`../deploy/kubernetes/${file}`))?.[1]);
+  const delay = seconds('cluster/gateway.yaml', /STARLING_STOP_DELAY, value: '(\d+)'/);
+  expect(seconds('common/every-node.yaml', /terminationGracePeriodSeconds: (\d+)/)).toBeGreaterThan(delay + limits.stopTimeoutMs / 1_000);
+});
+
+it('lets PostgreSQL accept the connections of as many gateways as the load balancer can find', () => {
+  const nodes = Number(/server-template gateway- (\d+)/.exec(text('haproxy.cfg'))![1]) + base.services['projections']!.deploy!.replicas!;
+  const allowed = Number(/max_connections=(\d+)/.exec(base.services['postgres']!.command!.join())![1]);
+  expect(allowed).toBeGreaterThan(nodes * limits.databaseConnections);
 });
 
 it('has a load balancer that discovers all gateways, with timeouts compatible with theirs', () => {

@@ -26,9 +26,7 @@ test.skipIf(binary === undefined)(
       .replace('127.0.0.11:53', `127.0.0.1:${nameServer}`)
       .replace('bind :8080', `bind 127.0.0.1:${port}`)
       .replace('gateway:8080', `gateway:${gatewayPort}`)
-      .replace('127.0.0.1:8404', `127.0.0.1:${healthPort}`)
-      // Stay within the open file limit of any machine.
-      .replace('maxconn 20000', 'maxconn 100');
+      .replace('127.0.0.1:8404', `127.0.0.1:${healthPort}`);
     const file = join(await tempDir('haproxy'), 'haproxy.cfg');
     await writeFile(file, config);
     const child = spawn(binary!, ['-db', '-f', file], { stdio: 'ignore' });
