@@ -39,6 +39,8 @@ const globalSetup = 'test/support/postgres-template.ts';
 
 /** A timeout only ends a test that hangs. On a busy machine, a test can take three times as long as usual, and must still pass. */
 const hangTimeoutMs = 400_000;
+/** The first container test downloads and builds every image. */
+const imageBuildTimeoutMs = 1_200_000;
 
 const tags = [
   { name: 'journey', description: "A feature's main journey. It is the only way for a test that starts a system to join `npm test`." },
@@ -97,7 +99,8 @@ export default defineConfig({
         { globalSetup, maxWorkers: Math.max(1, maxWorkers - 1), sequence: { groupOrder: 1 } },
       ),
       project('failover', filesOf('cluster').filter(isFailover), alone(2)),
-      project('lab', filesOf('lab'), alone(3)),
+      project('containers', filesOf('containers'), { ...alone(3), testTimeout: imageBuildTimeoutMs }),
+      project('lab', filesOf('lab'), alone(4)),
     ],
   },
 });

@@ -42,7 +42,7 @@ export function fetchPackages(names: readonly string[], cache: string, keep: (un
 }
 
 /** Returns the machine's Debian mirror. `--print-uris` works even if no package list was ever downloaded. */
-function mirror(): string {
+export function mirror(): string {
   const release = existsSync('/etc/os-release') ? readFileSync('/etc/os-release', 'utf8') : '';
   const own = /^VERSION_CODENAME="?(\w+)/m.exec(release)?.[1];
   if (!/^ID="?debian/m.test(release) || own === undefined) throw new Error('this machine does not run Debian');

@@ -3,7 +3,7 @@ import { importsOf, sourceFiles, withoutComments, type SourceFile } from './sour
 // Decides which suite runs a test file. docs/contributing/testing.md describes the suites.
 
 /** These suites have a folder each. */
-const folderSuites = ['system', 'browser', 'cluster', 'lab'] as const;
+const folderSuites = ['system', 'browser', 'cluster', 'containers', 'lab'] as const;
 export type Suite = 'unit' | 'slow' | (typeof folderSuites)[number];
 
 export interface TestFile {
