@@ -60,11 +60,13 @@ export interface RetryingClientOptions {
   readonly prefix?: string;
   /** Returns a signal that aborts an attempt, so that the client must retry without knowing the outcome. */
   readonly cut?: () => AbortSignal;
+  /** How long it retries one request. */
+  readonly timeoutMs?: number;
 }
 
 /** Creates a client that retries all transient failures. */
 export function createRetryingClient(options: RetryingClientOptions): RetryingClient {
-  const { handle, url, cut, prefix = `test-${handle}` } = options;
+  const { handle, url, cut, prefix = `test-${handle}`, timeoutMs = 60_000 } = options;
   const acknowledged: Acknowledged[] = [];
   const answered: CompletedCommand[] = [];
   const errors = new Set<string>();
@@ -121,7 +123,7 @@ export function createRetryingClient(options: RetryingClientOptions): RetryingCl
         return ack;
       },
       `${handle}: ${field} completes`,
-      60_000,
+      timeoutMs,
     );
     if (result instanceof Error) throw result;
     return result;
@@ -134,7 +136,7 @@ export function createRetryingClient(options: RetryingClientOptions): RetryingCl
         return response && (permanentErrorOf(response, query) ?? (response.errors.length === 0 && response.data));
       },
       `${handle}: ${query} completes`,
-      60_000,
+      timeoutMs,
     );
     if (result instanceof Error) throw result;
     return result;

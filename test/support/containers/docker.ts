@@ -48,8 +48,10 @@ export async function startDockerMachine(): Promise<Machine> {
     });
     await machine.online(async () => {
       await buildBaseImages(machine);
-      await machine.run('docker build --file docker/Dockerfile --tag starling:local . && docker image prune --force');
+      await machine.run('docker build --file docker/Dockerfile --tag starling:local .');
     });
+    // The cache would otherwise keep a copy of every machine's folder.
+    await machine.run('docker image prune --force && docker builder prune --force --filter type=source.local');
     return machine;
   } catch (cause) {
     await machine.stop();

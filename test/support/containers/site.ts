@@ -32,7 +32,7 @@ export async function setUpSite(url: string, output: string, starling: (args: st
   const { token } = (await gql(url, `mutation { redeemSetupLink(input: { ${input} }) { token } }`)).redeemSetupLink as { token: string };
   await starling('registration open');
 
-  const members = handles.map((handle) => createRetryingClient({ handle, url: () => url }));
+  const members = handles.map((handle) => createRetryingClient({ handle, url: () => url, timeoutMs: waitMs }));
   for (const member of members) {
     const signUp = async () => typeof (await member.command('register', { handle: member.handle, password: 'correct horse' })) !== 'string';
     await eventually(signUp, 'every gateway knows that registration is open', waitMs, 200);
