@@ -2,6 +2,7 @@ import type { IncomingMessage } from 'node:http';
 import { isIP } from 'node:net';
 import proxyAddr from '@fastify/proxy-addr';
 import type { ClientInfo } from '../context.ts';
+import { isPublicAddress } from '../../platform/http/public-address.ts';
 import { isLocalClient } from './local-client.ts';
 import { parseUrl } from '../../text/parse-url.ts';
 import { plainAddress, type TrustedProxies } from '../../config/addresses/trusted-proxies.ts';
@@ -49,6 +50,15 @@ export function clientAddress(request: Pick<IncomingMessage, 'headers' | 'socket
       .map((address) => plainAddress(withoutPort(address)))
       .findLast((address) => isIP(address) !== 0) ?? ''
   );
+}
+
+/** Returns the address of a proxy whose X-Forwarded-For header is ignored. Behind a trusted proxy, only a private address counts as one. */
+export function findUntrustedProxy(request: IncomingMessage, proxies: TrustedProxies | undefined): string | undefined {
+  // A socket that has closed has no address.
+  const hops = proxyAddr.all(request).map((address: string | undefined) => plainAddress(withoutPort(address ?? '')));
+  const index = hops.findIndex((address) => !proxies?.includes(address));
+  if (index === -1 || index === hops.length - 1) return undefined;
+  return index === 0 || (isIP(hops[index]!) !== 0 && !isPublicAddress(hops[index]!)) ? hops[index] : undefined;
 }
 
 /** Some proxies add the port, and write IPv6 in brackets: `192.0.2.7:4711`, `[2001:db8::7]:4711`. */
