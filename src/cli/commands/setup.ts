@@ -1,6 +1,6 @@
 import { setupLinkOperation } from '../../operations/admin/setup.ts';
 import { adminOperationTarget, jsonOption, printResult, systemSettings, type CommandContext } from '../command.ts';
-import { setupLinkNotice } from '../output/setup.ts';
+import { describeSetupLink } from '../output/setup.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 
 export const spec: CommandSpec = {
@@ -15,6 +15,6 @@ export const spec: CommandSpec = {
 export async function run(args: Arguments, context: CommandContext): Promise<number> {
   const target = await adminOperationTarget(args);
   const link = await context.doOperation(setupLinkOperation, { publicUrl: target.config.publicUrl }, target);
-  context.terminal.notice(setupLinkNotice);
+  for (const line of describeSetupLink(target.config)) context.terminal.notice(line);
   return printResult(args, context, link, link.url);
 }

@@ -4,10 +4,12 @@ export class DataDirectoryError extends Error {
   override readonly name = 'DataDirectoryError';
 }
 
+const permissionDenied = `permission denied (change its owner or mode, so that user ${process.getuid?.()} can write to it)`;
+
 /** Keyed by system error code. */
 const reasons: Readonly<Record<string, string>> = {
-  EACCES: 'permission denied (change its owner or mode)',
-  EPERM: 'permission denied (change its owner or mode)',
+  EACCES: permissionDenied,
+  EPERM: permissionDenied,
   EROFS: 'its file system is read-only',
   ENOENT: 'it cannot be created at that path',
   ENOTDIR: 'it is not a directory, or one of its parents is not',

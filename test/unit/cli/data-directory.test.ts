@@ -96,7 +96,9 @@ describe('openDataDirectory', () => {
     if (root) process.seteuid?.(65_534);
     try {
       await expect(openDataDirectory(path)).rejects.toThrow(`the data directory ${path} cannot be used: permission denied`);
-      await expect(openDataDirectory(join(path, 'below'))).rejects.toThrow('permission denied (change its owner or mode)');
+      await expect(openDataDirectory(join(path, 'below'))).rejects.toThrow(
+        `change its owner or mode, so that user ${process.getuid!()} can write`,
+      );
     } finally {
       if (root) process.seteuid?.(0);
     }

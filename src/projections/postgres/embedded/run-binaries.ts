@@ -66,7 +66,9 @@ export function explainFailure(summary: string, output: string, cause?: unknown)
     : output.trim();
   const remedy = /\bPANIC:/.test(output)
     ? `\nIf its files are damaged, move the PostgreSQL folder away and start again: ${dataLossWarning}.`
-    : '';
+    : output.includes('could not look up effective user ID')
+      ? '\nPostgreSQL needs a user with a name. In a container, keep the default user, or mount an /etc/passwd that lists yours.'
+      : '';
   return new Error(`${summary}: ${hint}${remedy}`, { cause });
 }
 
