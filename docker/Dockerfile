@@ -33,6 +33,8 @@ RUN apt-get update && apt-get install --yes --no-install-recommends ffmpeg && rm
 ENV NODE_ENV=production STARLING_DATA=/data STARLING_HOST=0.0.0.0
 WORKDIR /app
 RUN ln -s /app/bin/starling.js /usr/local/bin/starling && install --directory --owner=1000 --group=1000 --mode=0700 /data /pictures
+# With this file, Starling checks that its data, media and backups are on volumes.
+RUN touch /.starling-image
 COPY package.json LICENSE ./
 COPY bin bin
 COPY examples examples
@@ -42,6 +44,7 @@ COPY --from=build /app/dist dist
 RUN node -e "import('/app/dist/projections/postgres/embedded/binaries.js').then((module) => module.findPostgresBinaries(process.env))"
 # The "node" user. A numeric ID lets orchestrators verify that it is not root.
 USER 1000:1000
+VOLUME /data
 EXPOSE 8080
 # The first start of a new release can rebuild read models, which takes long on a large site.
 HEALTHCHECK --interval=10s --timeout=5s --start-period=1h --retries=3 CMD ["starling", "status", "--health-check"]

@@ -15,7 +15,8 @@ x-node: &node
   init: true
   read_only: true
   cap_drop: [ALL]
-  tmpfs: ['/tmp:size=64m,mode=1777']
+  # Docker would otherwise create an unnamed volume for the image's /data, which these nodes do not use.
+  tmpfs: ['/data:ro', '/tmp:size=64m,mode=1777']
   # Longer than a node's own shutdown timeout of 20 s.
   stop_grace_period: 30s
   healthcheck: &status
@@ -106,8 +107,8 @@ services:
       test: [CMD, wget, -q, -O, /dev/null, 'http://127.0.0.1:8404/']
       interval: 5s
       timeout: 3s
-      retries: 3
-      start_period: 1h
+      # It waits an hour for a gateway. Otherwise, `up --wait` would fail at once after the gateways had been stopped.
+      retries: 720
 
   gateway:
     <<: *node
@@ -153,7 +154,7 @@ services:
     volumes: ['media:/pictures', './extension:/extension:ro']
     # Uploads and backups pass through /tmp, and are too large for memory. Unlike a volume, the container's own files are deleted with it.
     read_only: false
-    tmpfs: []
+    tmpfs: ['/data:ro']
     networks: [front, back]
     deploy: { replicas: 2, resources: { limits: { memory: 2g, cpus: '2' } } }
     healthcheck:
@@ -235,6 +236,7 @@ networks:
     ipam:
       config:
         - subnet: ${FRONT:-172.31.243}.0/24
+          gateway: ${FRONT:-172.31.243}.1
           # Assign dynamic IP addresses from the upper half only, so that the load balancer's stays free.
           ip_range: ${FRONT:-172.31.243}.128/25
   # This network allows no inbound or outbound traffic.

@@ -11,6 +11,7 @@ import { launchDatabase, needsDatabase, type LaunchedDatabase } from './launch-d
 import type { Logger } from '../platform/logger.ts';
 import type { Node } from './node.ts';
 import { createShutdownStack, type ShutdownStack } from './shutdown-stack.ts';
+import { endsWithContainer } from '../platform/disk/container-files.ts';
 import { detectNetworkFileSystem } from '../platform/disk/network-file-system.ts';
 import { openTemporaryDirectory } from '../platform/disk/temporary-directory.ts';
 import type { Database } from '../projections/postgres/database.ts';
@@ -52,7 +53,7 @@ export async function launchNode(
   const stack = createShutdownStack(logger);
   stack.push('data directory', () => directory.release());
   try {
-    if (needsPersistentDirectory(config, roles)) await warnIfNetworkFileSystem(directory.path, logger);
+    if (needsPersistentDirectory(config, roles)) await warnIfUnsafe(directory.path, logger);
     if (roles.includes('gateway')) await assertCanListen(config);
     const database = needsDatabase(config, roles)
       ? await launchDatabase(config, directory, { logger, clock: systemClock }, stack)
@@ -81,8 +82,10 @@ export async function launchNode(
   }
 }
 
-/** On a network file system, the directory lock does not protect against other machines, and a sync may not reach the disk. */
-async function warnIfNetworkFileSystem(path: string, logger: Logger): Promise<void> {
+async function warnIfUnsafe(path: string, logger: Logger): Promise<void> {
+  if (await endsWithContainer(path))
+    logger.warn({ directory: path }, 'the data directory is not on a volume, so the site will be deleted with this container');
+  // On a network file system, the directory lock does not protect against other machines, and a sync may not reach the disk.
   const fileSystem = await detectNetworkFileSystem(path);
   if (fileSystem === undefined) return;
   const message = 'the data directory is on a network file system, which may lose or damage it: use a local disk';

@@ -28,6 +28,7 @@ import { recallSettings } from './remembered-settings/recall.ts';
 import { recordSettings, recordSettingsLater } from './remembered-settings/record.ts';
 import { catchUpBackup } from './continuous-backup/catch-up.ts';
 import type { OperationContext } from './runtime/context.ts';
+import { refuseContainerStores } from './refuse-container-stores.ts';
 import { openForFederation } from './federation/open-site.ts';
 
 /** A node in this process, with its data directory and control socket. */
@@ -72,6 +73,7 @@ export async function runNode(config: Config, roles: readonly Role[], logger: Lo
     async completeSettings(stores) {
       if (config.logEngine !== 'lmdb') await refuseEmptySpace(config, stores);
       plan = await recallSettings(config, stores, { roles, job }, logger);
+      if (roles.includes('gateway')) await refuseContainerStores(plan.config);
       return plan.config;
     },
     async beforeServing(opened, database, log, started) {

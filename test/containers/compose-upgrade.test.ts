@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { createEnvFile, withAlias } from '../support/containers/compose.ts';
-import { buildRelease, dockerMissing, startDockerMachine } from '../support/containers/docker.ts';
+import { buildRelease, checkOutCompose, dockerMissing, startDockerMachine } from '../support/containers/docker.ts';
 import { commandsOf } from '../support/containers/manual.ts';
 import { setUpSite } from '../support/containers/site.ts';
 
@@ -17,12 +17,16 @@ test.for([
   const run = (commands: string) => withAlias(machine, commands);
   const starling = (args: string) => run(`dc exec gateway starling ${args}`);
   await buildRelease(machine, '0.6.0');
-  await run(`${createEnvFile}\ndocker tag starling:0.6.0 starling:local\ndc up --detach --wait`);
+  await checkOutCompose(machine, '0.6.0');
+  await run(`${createEnvFile}
+    docker tag starling:0.6.0 starling:local
+    docker compose -f 0.6.0/docker/compose.yaml --env-file docker/.env up --detach --wait`);
   const site = await setUpSite(await machine.reach('localhost:8080'), await starling('setup'), starling);
 
   await site.underLoad(() => run(manual.block('gateway backup')));
   console.log(name, await site.underLoad(() => run(upgrade)));
   expect(await run('docker ps --quiet --filter ancestor=starling:0.6.0')).toBe('');
+  expect(await run("docker network inspect --format '{{(index .IPAM.Config 0).Gateway}}' starling_front")).toBe('172.31.243.1');
   await site.expectEverythingKept();
   expect(await starling('verify --media')).toMatch(/^sound$/m);
 });

@@ -49,6 +49,12 @@ describe('the Compose cluster, run as the manual says', () => {
     expect(await run('dc logs actors')).not.toContain('"job":"status"');
   });
 
+  test('sees the host at the address that a proxy there must be trusted for', async () => {
+    await fetch(url, { headers: { 'x-forwarded-for': '198.51.100.7' } });
+    const [host] = /[\d.]+$/.exec(manual.quoted('TRUST_PROXY=172.31.243.2,172.31.243.1'))!;
+    await expect.poll(() => run('dc logs gateway')).toContain(`"proxy":"${host}"`);
+  });
+
   test('gives shards to added actor nodes', async () => {
     await site.underLoad(async () => {
       await run(manual.quoted('dc up --detach --scale actors=5'));
@@ -64,6 +70,14 @@ describe('the Compose cluster, run as the manual says', () => {
       await site.expectEverythingKept();
     },
   );
+
+  test('does not report a failure when its gateways return after a while', async () => {
+    await run('dc stop gateway');
+    const failedChecks = async () => Number(await run("docker inspect --format '{{.State.Health.FailingStreak}}' starling-balancer-1"));
+    await expect.poll(failedChecks, { timeout: 120_000, interval: 1_000 }).toBeGreaterThan(3);
+    await run('dc up --detach --wait');
+    await site.expectEverythingKept();
+  });
 
   test('leaves only its named volumes when it is taken down, and comes up with its data', async () => {
     await run(manual.quoted('dc down'));

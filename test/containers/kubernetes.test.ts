@@ -68,6 +68,7 @@ describe('a single server on Kubernetes, run as the manual says', () => {
 
     await stopNodes();
     await machine.run(manual.block('starling-tools --replicas 1'));
+    await machine.run(manual.quoted('kubectl exec deployment/starling-tools -- mv /data/starling /data/old'));
     await machine.run(manual.block('starling restore').replace('kubernetes/cluster', 'kubernetes/single'));
     await untilRolledOut();
     await site.expectEverythingKept();
@@ -158,7 +159,7 @@ describe('a cluster on Kubernetes, run as the manual says', () => {
       sed -i '/STARLING_LOG=/a\\      - STARLING_SPACE=restored' deploy/kubernetes/cluster/kustomization.yaml
       ${manual.block("'!starling-node'")}
       ${manual.block('starling-tools --replicas 1')}
-      ${manual.block('starling restore').replace(/.+only on an existing single server/, '')}`);
+      ${manual.block('starling restore')}`);
     await untilRolledOut();
     await site.underLoad(() => starling('status'));
     await site.expectEverythingKept();

@@ -40,10 +40,30 @@ test('a single container survives a kill and a restart, keeps a second one off i
   await machine.run('docker exec starling ffprobe -version && docker exec starling perl -e 1');
 
   await machine.run(manual.block('starling backup'));
-  await machine.run(`${remove} && docker volume rm starling-data`);
+  await machine.run(remove);
+  await expect(machine.run('docker run --rm --volume starling-data:/data starling:local'), 'the backup is remembered').rejects.toThrow(
+    'STARLING_BACKUP_TO: /backups is not on a volume',
+  );
+  await machine.run('docker volume rm starling-data');
   await machine.run(manual.block('starling-restored'));
   await start(runOnly.replace('starling-data', 'starling-restored'));
   await site.expectEverythingKept();
+});
+
+test('a container keeps nothing in its own files without saying so', async ({ skip }) => {
+  if (dockerMissing) return skip(dockerMissing);
+  const machine = await startDockerMachine();
+  onTestFinished(() => machine.stop());
+  for (const setting of ['STARLING_BACKUP_TO=/tmp/backups', 'STARLING_MEDIA=/pictures', 'STARLING_MEDIA=/dev/shm/media'])
+    await expect(machine.run(`docker run --rm --env ${setting} starling:local`), setting).rejects.toThrow('is not on a volume');
+  await expect(machine.run('docker run --rm --user 1234 --tmpfs /own:mode=777 starling:local start --data /own/data 2>&1')).rejects.toThrow(
+    /the site will be deleted with this container.+mount an \/etc\/passwd/s,
+  );
+
+  await machine.run('docker run --detach --name unnamed starling:local');
+  await untilHealthy(machine, 'unnamed');
+  expect(await machine.run('docker exec unnamed starling backup /tmp/backup.tar.gz 2>&1')).toContain('the file is not on a volume');
+  expect(await machine.run('docker rm --force unnamed >/dev/null && ls /var/lib/docker/volumes/*/_data')).toContain('site.key');
 });
 
 test('a single container is upgraded from the image of 0.6.0', { tags: 'costly' }, async ({ skip }) => {

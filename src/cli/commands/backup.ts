@@ -8,6 +8,7 @@ import { requireDatabase } from '../../operations/backup/require-database.ts';
 import type { CreatedBackup } from '../../operations/backup/create-backup.ts';
 import { ConfigError, type Config } from '../../config/config.ts';
 import { serverSettings } from '../../config/settings.ts';
+import { endsWithContainer } from '../../platform/disk/container-files.ts';
 import { createLogger } from '../../platform/logger.ts';
 import { systemRandom } from '../../platform/random.ts';
 import { newPositionsWarning, siteKeyProblems } from '../output/backup-warnings.ts';
@@ -49,6 +50,8 @@ export async function run(args: Arguments, context: CommandContext): Promise<num
   context.terminal.print(
     `Saved ${counted(commits, 'commit')}${pictures ? `, ${counted(pictures, 'image')}` : ''} and ${counted(sessions, 'session')} to ${saved.savedAs ?? file}.`,
   );
+  if (await endsWithContainer(file))
+    context.terminal.notice('Warning: the file is not on a volume, so copy it elsewhere before this container is removed.');
   if (readModels) context.terminal.notice(`It includes snapshots of these read models: ${readModels.join(', ')}.`);
   if (lacking)
     context.terminal.print(`The media store is missing ${counted(lacking, 'image')}. Run "starling verify --media" for details.`);

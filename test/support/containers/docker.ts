@@ -65,6 +65,15 @@ export async function buildRelease(machine: Machine, release: Release): Promise<
   await machine.online(() => machine.run(`git -C '${root}' archive ${releases[release]} | ${build}`));
 }
 
+/** Writes a release's Compose files to the folder `RELEASE`, with the stand-ins as images, and without limits that a host may refuse. */
+export async function checkOutCompose(machine: Machine, release: Release): Promise<void> {
+  const images = ['nats-1', 'postgres', 'balancer'].map((service) => imageOf('compose.yaml', service));
+  await machine.run(`
+    git -C '${root}' archive --prefix ${release}/ ${releases[release]} docker | tar -x
+    sed -i '/ulimits:/d; /maxconn/d; ${images.map((image) => `s/image: ${image.split(':')[0]}:.*/image: ${image}/`).join('; ')}' \\
+      ${release}/docker/{compose.yaml,haproxy.cfg}`);
+}
+
 const nodeTag = (): string => /^ARG NODE=(.+)/m.exec(readPage('docker/Dockerfile'))![1]!;
 
 export const imageOf = (file: string, service: string): string =>
