@@ -236,7 +236,6 @@ networks:
     ipam:
       config:
         - subnet: ${FRONT:-172.31.243}.0/24
-          gateway: ${FRONT:-172.31.243}.1
           # Assign dynamic IP addresses from the upper half only, so that the load balancer's stays free.
           ip_range: ${FRONT:-172.31.243}.128/25
   # This network allows no inbound or outbound traffic.

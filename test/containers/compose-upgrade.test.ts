@@ -26,7 +26,6 @@ test.for([
   await site.underLoad(() => run(manual.block('gateway backup')));
   console.log(name, await site.underLoad(() => run(upgrade)));
   expect(await run('docker ps --quiet --filter ancestor=starling:0.6.0')).toBe('');
-  expect(await run("docker network inspect --format '{{(index .IPAM.Config 0).Gateway}}' starling_front")).toBe('172.31.243.1');
   await site.expectEverythingKept();
   expect(await starling('verify --media')).toMatch(/^sound$/m);
 });

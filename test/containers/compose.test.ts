@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { parseTrustedProxies } from '../../src/config/addresses/trusted-proxies.ts';
 import { crash, startCluster, withAlias } from '../support/containers/compose.ts';
 import { dockerMissing, startDockerMachine } from '../support/containers/docker.ts';
 import type { Machine } from '../support/containers/machine.ts';
@@ -6,6 +7,7 @@ import { commandsOf } from '../support/containers/manual.ts';
 import { setUpSite, type Site } from '../support/containers/site.ts';
 import { register } from '../support/graphql-client.ts';
 import { userClient } from '../support/user-client.ts';
+import { eventually } from '../support/wait-for.ts';
 
 const manual = commandsOf('docs/running/docker.md');
 
@@ -49,10 +51,11 @@ describe('the Compose cluster, run as the manual says', () => {
     expect(await run('dc logs actors')).not.toContain('"job":"status"');
   });
 
-  test('sees the host at the address that a proxy there must be trusted for', async () => {
+  test('warns about a proxy on the host, whose address is among those that the manual says to trust', async () => {
     await fetch(url, { headers: { 'x-forwarded-for': '198.51.100.7' } });
-    const [host] = /[\d.]+$/.exec(manual.quoted('TRUST_PROXY=172.31.243.2,172.31.243.1'))!;
-    await expect.poll(() => run('dc logs gateway')).toContain(`"proxy":"${host}"`);
+    const proxy = await eventually(async () => /"proxy":"(.+?)"/.exec(await run('dc logs gateway'))?.[1], 'a gateway warns');
+    const [, trusted = ''] = manual.quoted('TRUST_PROXY=172.31.243.0/24').split('=');
+    expect(parseTrustedProxies([trusted]).includes(proxy)).toBe(true);
   });
 
   test('gives shards to added actor nodes', async () => {
@@ -95,5 +98,11 @@ describe('the Compose cluster, run as the manual says', () => {
     await site.underLoad(() => starling('status'));
     await site.expectEverythingKept();
     expect(await starling('verify --media')).toMatch(/^sound$/m);
+  });
+
+  test('gets a lost media volume back from the backup file', async () => {
+    await run('dc down && docker volume rm starling_media');
+    await run(manual.block('media repair'));
+    await site.expectEverythingKept();
   });
 });
