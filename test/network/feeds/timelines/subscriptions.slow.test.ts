@@ -262,6 +262,8 @@ interface Message {
 
 /** Opens a raw WebSocket and subscribes to each document, with its key as the id. `connection` is the server's end of the socket. */
 async function openBareSocket(handle: string, documents: Readonly<Record<string, string>>) {
+  // A subscription looks its users up in the read model, which lags after the test that kills PostgreSQL.
+  await system.waitForReadModel();
   const connections: Socket[] = [];
   const onConnection = (socket: Socket) => connections.push(socket);
   gateway.server.on('connection', onConnection);
