@@ -7,7 +7,6 @@ import { commandsOf } from '../support/containers/manual.ts';
 import { setUpSite, type Site } from '../support/containers/site.ts';
 import { register } from '../support/graphql-client.ts';
 import { userClient } from '../support/user-client.ts';
-import { eventually } from '../support/wait-for.ts';
 
 const manual = commandsOf('docs/running/docker.md');
 
@@ -53,7 +52,8 @@ describe('the Compose cluster, run as the manual says', () => {
 
   test('warns about a proxy on the host, whose address is among those that the manual says to trust', async () => {
     await fetch(url, { headers: { 'x-forwarded-for': '198.51.100.7' } });
-    const proxy = await eventually(async () => /"proxy":"(.+?)"/.exec(await run('dc logs gateway'))?.[1], 'a gateway warns');
+    await expect.poll(() => run('dc logs gateway')).toContain('from an untrusted proxy');
+    const proxy = await run("docker inspect --format '{{.NetworkSettings.Networks.starling_front.Gateway}}' starling-balancer-1");
     const [, trusted = ''] = manual.quoted('TRUST_PROXY=172.31.243.0/24').split('=');
     expect(parseTrustedProxies([trusted]).includes(proxy)).toBe(true);
   });

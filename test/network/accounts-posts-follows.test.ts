@@ -278,7 +278,7 @@ describe('behind a proxy', () => {
     const gateway = await createGateway({ ...system.services, logger }, options);
     const { url } = await gateway.listen({ host: '127.0.0.1', port: 0 });
     for (let time = 0; time < 3; time++) await fetch(`${url}/healthz`, { headers: { 'x-forwarded-for': '198.51.100.1' } });
-    expect(warn.mock.calls).toEqual([[{ proxy: '127.0.0.1' }, expect.stringContaining('STARLING_TRUST_PROXY')]]);
+    expect(warn.mock.calls).toEqual([[{}, expect.stringContaining('STARLING_TRUST_PROXY')]]);
     await gateway.close();
   });
 

@@ -52,13 +52,13 @@ export function clientAddress(request: Pick<IncomingMessage, 'headers' | 'socket
   );
 }
 
-/** Returns the address of a proxy whose X-Forwarded-For header is ignored. Behind a trusted proxy, only a private address counts as one. */
-export function findUntrustedProxy(request: IncomingMessage, proxies: TrustedProxies | undefined): string | undefined {
+/** Whether a proxy's X-Forwarded-For header is ignored. Behind a trusted proxy, only a private address counts as one. */
+export function hasUntrustedProxy(request: IncomingMessage, proxies: TrustedProxies | undefined): boolean {
   // A socket that has closed has no address.
   const hops = proxyAddr.all(request).map((address: string | undefined) => plainAddress(withoutPort(address ?? '')));
   const index = hops.findIndex((address) => !proxies?.includes(address));
-  if (index === -1 || index === hops.length - 1) return undefined;
-  return index === 0 || (isIP(hops[index]!) !== 0 && !isPublicAddress(hops[index]!)) ? hops[index] : undefined;
+  if (index === -1 || index === hops.length - 1) return false;
+  return index === 0 || (isIP(hops[index]!) !== 0 && !isPublicAddress(hops[index]!));
 }
 
 /** Some proxies add the port, and write IPv6 in brackets: `192.0.2.7:4711`, `[2001:db8::7]:4711`. */

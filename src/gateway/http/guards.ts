@@ -6,7 +6,7 @@ import { limits } from '../../config/limits.ts';
 import type { GatewayServices } from '../context.ts';
 import type { Origins } from './origins.ts';
 import type { TrustedProxies } from '../../config/addresses/trusted-proxies.ts';
-import { findUntrustedProxy } from './client-info.ts';
+import { hasUntrustedProxy } from './client-info.ts';
 import { Admission } from './admission.ts';
 import type { IsBuilt } from '../../projections/runner/initial-build.ts';
 import { apiError } from '../errors.ts';
@@ -111,11 +111,10 @@ function addHeadersAndMetrics(app: FastifyInstance, { metrics }: GatewayServices
 function warnAboutUntrustedProxy(app: FastifyInstance, { logger }: GatewayServices, trusted: TrustedProxies | undefined): void {
   let warned = false;
   app.addHook('onRequest', ({ raw }, _, done) => {
-    const proxy = !warned && raw.headers['x-forwarded-for'] !== undefined && findUntrustedProxy(raw, trusted);
-    if (proxy) {
+    if (!warned && raw.headers['x-forwarded-for'] !== undefined && hasUntrustedProxy(raw, trusted)) {
       warned = true;
       logger.warn(
-        { proxy },
+        {},
         'ignoring X-Forwarded-For from an untrusted proxy, so all its clients share one login rate limit; add the proxy to STARLING_TRUST_PROXY',
       );
     }
