@@ -6,6 +6,7 @@ import type { Machine } from '../support/containers/machine.ts';
 import { commandsOf } from '../support/containers/manual.ts';
 import { setUpSite, type Site } from '../support/containers/site.ts';
 import { register } from '../support/graphql-client.ts';
+import { readPage } from '../support/page-links.ts';
 import { userClient } from '../support/user-client.ts';
 
 const manual = commandsOf('docs/running/docker.md');
@@ -87,6 +88,16 @@ describe('the Compose cluster, run as the manual says', () => {
     expect(await run('docker ps --all --quiet; docker network ls --quiet --filter type=custom')).toBe('');
     expect((await run('docker volume ls --quiet')).split('\n').filter((name) => !name.startsWith('starling_'))).toEqual([]);
     await run('dc up --detach --wait');
+    await site.underLoad(() => starling('status'));
+    await site.expectEverythingKept();
+  });
+
+  test('changes the password of PostgreSQL as .env.example says', async () => {
+    const [command] = /dc exec postgres .+/.exec(readPage('docker/.env.example'))!;
+    await run(`
+      sed -i 's/^POSTGRES_PASSWORD=.*/POSTGRES_PASSWORD=changed/' docker/.env
+      printf 'changed\\nchanged\\n' | ${command}
+      dc up --detach --wait`);
     await site.underLoad(() => starling('status'));
     await site.expectEverythingKept();
   });
