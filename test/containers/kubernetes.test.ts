@@ -74,6 +74,20 @@ describe('a single server on Kubernetes, run as the manual says', () => {
     await site.expectEverythingKept();
     expect(await starling('verify --media')).toMatch(/^sound$/m);
   });
+
+  test('keeps its data and backups when the manifests are deleted and applied again', async () => {
+    await machine.run(`
+      kubectl exec deployment/starling -- touch /backups/kept
+      address=$(kubectl get service starling --output 'jsonpath={.spec.clusterIP}')
+      ${manual.quoted('kubectl delete --kustomize')} deploy/kubernetes/single --cascade=foreground
+      # The members know the Service by its address.
+      echo "  - patch: '{ apiVersion: v1, kind: Service, metadata: { name: starling }, spec: { clusterIP: $address } }'" \\
+        >>deploy/kubernetes/single/kustomization.yaml
+      kubectl apply --kustomize deploy/kubernetes/single`);
+    await untilRolledOut();
+    await site.expectEverythingKept();
+    expect(await machine.run('kubectl exec deployment/starling -- ls /backups')).toContain('kept');
+  });
 });
 
 describe('a cluster on Kubernetes, run as the manual says', () => {

@@ -1,7 +1,8 @@
 # What a single server and a cluster have in common. See docs/running/kubernetes.md.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
-resources: [service.yaml, backup-volume.yaml, tools.yaml]
+# No kustomization lists ../volumes, because `kubectl delete --kustomize` would then delete the data and the backups.
+resources: [service.yaml, tools.yaml]
 labels:
   - pairs: { app.kubernetes.io/name: starling }
     includeSelectors: true

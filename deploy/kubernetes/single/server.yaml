@@ -1,11 +1,3 @@
-# Use block storage. A network file system can lose or damage the data.
-apiVersion: v1
-kind: PersistentVolumeClaim
-metadata: { name: starling-data }
-spec:
-  accessModes: [ReadWriteOnce]
-  resources: { requests: { storage: 10Gi } }
----
 # There is no disruption budget, because it would keep the only pod's machine from ever being drained.
 apiVersion: apps/v1
 kind: Deployment
