@@ -5,16 +5,15 @@ import { expect, test } from 'vitest';
 import type { RecordedCommit } from '../../../src/events/event-log.ts';
 import { userStreamOf } from '../../../src/events/ids.ts';
 import { isRedacted } from '../../../src/events/redaction.ts';
-import { decider } from '../../../src/network/commands.ts';
-import { eventTypes } from '../../../src/network/events.ts';
 import type { ErasureScope, Hold } from '../../../src/operations/erase/plan.ts';
 import type { Database } from '../../../src/projections/postgres/database.ts';
-import { fixedSeeds, seedsToRun } from '../../support/seeds.ts';
+import { isOneSeed, seedsToRun } from '../../support/seeds.ts';
 import { releasedPath, releasedSets } from '../../released/sets.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 import { readWholeLog } from '../../support/whole-log.ts';
 import { usePostgres } from '../projections/setup.ts';
 import { createChoices, markersIn } from './choices.ts';
+import { findCoveringSeeds } from './covering-seeds.ts';
 import { actorStates, differingRows, projectRows, replayRows, type Rows } from './derived-state.ts';
 import { erase, operation, logOf } from './erase.ts';
 import { writeRandomHistory } from './random-history.ts';
@@ -23,27 +22,17 @@ import { packEventPosition } from '../../../src/events/position.ts';
 import { live as liveSchema } from '../../../src/network/model/sql/live-schema.ts';
 
 const postgres = usePostgres();
-const seedCount = 3;
+const coverage = await findCoveringSeeds();
+const seeds = [...new Set([...seedsToRun(3), ...(isOneSeed ? [] : coverage.seeds)])];
 
 type Commits = readonly RecordedCommit[];
 
-test('the random histories use every command and every personal field', async () => {
-  const histories = await Promise.all(fixedSeeds(seedCount).map(writeRandomHistory));
-  const unused = [...decider.definitions.keys()].filter((type) => !histories.some(({ commandTypes }) => commandTypes.has(type)));
-  expect(unused, 'add a generator to random-commands.ts, or raise its weight').toEqual([]);
-
-  const events = histories.flatMap(({ commits }) => commits.flatMap((commit) => commit.events));
-  const marked = events.flatMap((event) =>
-    Object.entries(event).flatMap(([field, value]) => (markersIn(value).length > 0 ? `${event.type}.${field}` : [])),
-  );
-  const personal = Object.entries(eventTypes).flatMap(([type, definition]) => definition.personal.map((field) => `${type}.${field}`));
-  // Numbers and ids cannot hold a marker, so rules.test.ts covers votes and parents, and inviter.test.ts the uses of invitations.
-  // The marked site covers the digest.
-  const unmarkable = ['PollVoted.choices', 'InvitationUsed.userIds', 'PostScheduled.parentId', 'RemoteActorChanged.digest'];
-  expect(new Set([...marked, ...unmarkable])).toEqual(new Set(personal));
+test('the random histories use every command and every personal field', () => {
+  expect(coverage.unused, 'add a generator to random-commands.ts, or raise its weight').toEqual([]);
+  expect(coverage.undeclared, 'declare these fields as personal').toEqual([]);
 });
 
-test.each(seedsToRun(seedCount))('erasure removes all deleted text and changes nothing else (seed %i)', async (seed) => {
+test.each(seeds)('erasure removes all deleted text and changes nothing else (seed %i)', async (seed) => {
   const { commits } = await writeRandomHistory(seed);
   const { below, pick } = createChoices(seed);
   const database = await postgres.createDatabase();
