@@ -1,4 +1,4 @@
-import { readdir, writeFile } from 'node:fs/promises';
+import { readdir, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { exists } from '../../src/platform/disk/exists.ts';
@@ -104,10 +104,39 @@ test('the commands in the manual recover a running system to just before an impo
   await copy.as(history.ada).post('still logged in');
   await expect(copy.as(history.ada).ask(`{ privacy(atLeast: "${point}") { notSuggested } }`)).rejects.toThrow(/log/);
   await run(['verify', '--media', '--data', at('data-recovered')]);
-  await run(allow);
 
   expect(await positionOf('data')).toBe(before);
   expect(await publicTexts(source.url)).toContain('later');
+  expect(await run(allow, 1)).toContain('the original is still running');
+  await source.stop();
+  await run(allow);
+});
+
+test('a copy does not replace an original on which something has been deleted since the recovery', slow, async () => {
+  await createFreshData(at('busy'));
+  const source = await start('busy', { STARLING_BACKUP_TO: at('busy-backup') });
+  const [ada] = await signUp(source.url, 'ada');
+  const { id } = await ada.post('regretted');
+  await run(['backup', at('busy.tar.gz'), '--data', at('busy')]);
+  const recover = (from: string, to: string) => run(['recover', at(from), at(to), '--until', 'end']);
+  const allow = (name: string, expected: number, ...flags: string[]) => run(['outbound', 'allow', '--data', at(name), ...flags], expected);
+  await recover('busy', 'from-running');
+  await recover('busy.tar.gz', 'from-file');
+  await act(ada, 'deletePost', `id: "${id}"`);
+  await source.stop();
+  for (const name of ['from-running', 'from-file'])
+    expect(await allow(name, 1)).toContain(`lacks later deletions, edits or restrictions of the original at ${at('busy')} (PostDeleted)`);
+
+  // As on the tutorial's server, the copy takes the original's place.
+  await recover('busy', 'from-stopped');
+  await rename(at('busy'), at('busy.old'));
+  await rename(at('from-stopped'), at('busy'));
+  expect(await allow('busy', 0)).toContain('now allowed');
+  expect(await allow('from-running', 1)).toContain('the original kept running after the recovery, and cannot be read');
+  expect(await allow('from-running', 0, '--force')).toContain('now allowed');
+
+  await recover('busy-backup', 'from-lost');
+  expect(await allow('from-lost', 0)).toContain('now allowed');
 });
 
 test('erased content stays deleted even if deletions are undone, and an erased password lets nobody in', slow, async () => {

@@ -96,7 +96,7 @@ export async function run(
     `  ${commandInDirectory('start', to.directory)}`,
     'It sends no email, Web Push notifications or webhooks, and does not federate, until you run:',
     `  ${commandInDirectory('outbound allow', to.directory)}`,
-    'If the original is running, stop it and recover again before you switch. Otherwise, its deletions and suspensions from now on are lost.',
+    'Stop the original before that. If anything has been deleted or restricted there in the meantime, the command asks you to recover again.',
   ];
   for (const line of lines) terminal.print(line);
   return backup?.continuous?.lostCommits ? 1 : 0;

@@ -8,7 +8,7 @@ import type { OperationContext } from '../runtime/context.ts';
 import { OperationFailed } from '../runtime/operation-failed.ts';
 import { configuredLog, formatLogAddress, openLogToRead, type LogAddress, type LogPorts } from '../log-copy/log-address.ts';
 import { readDatabaseLogId } from '../log-copy/table-snapshot.ts';
-import { findNodes } from '../move/require-stopped.ts';
+import { findNodes } from '../log-copy/running-nodes.ts';
 import type { Manifest } from './manifest.ts';
 
 /** STARLING_LOG chooses the cluster even if STARLING_DATA is set, which may not be what the operator meant. */

@@ -104,7 +104,7 @@ async function fill(
   const snapshot = await snapshotTables({ ...location, from: location.log, sourceLogId: source.log.id, ports }, stack);
   const found = await survey(source, request, context);
 
-  const log = await writeLog(source.log, found, directory.inside(logFolder), context);
+  const log = await writeLog(source, found, directory.inside(logFolder), context);
   stack.push('recovered log', () => log.close());
   const siteKey = await findSiteKey(location);
   const key = siteKey === undefined ? undefined : createSiteKey(siteKey, ports.random);

@@ -1,14 +1,14 @@
 import { stat } from 'node:fs/promises';
 import type { EventLog } from '../../events/event-log.ts';
-import { findLockHolder } from '../../platform/disk/directory-lock.ts';
 import { openTemporaryDirectory } from '../../platform/disk/temporary-directory.ts';
 import { restoreBackup } from '../backup/restore.ts';
-import { findLocalCluster } from '../cluster/local-cluster.ts';
-import { locateCluster, startClusterServers } from '../log-copy/cluster-servers.ts';
-import { givenSettings, requireSystem, type SystemAddress, type SystemLocation } from '../log-copy/system-location.ts';
+import { findRunning } from '../log-copy/running-nodes.ts';
+import { givenSettings, nameOfSystem, type SystemAddress, type SystemLocation } from '../log-copy/system-location.ts';
 import type { Backup } from '../backup/find-backups.ts';
 import type { RecoveryContext } from './context.ts';
 import { openSourceLog, type SourceDamage } from './damaged-source.ts';
+import { locateSystem } from './locate-system.ts';
+import { findOriginalOfBackup, type FoundOriginal } from './original.ts';
 import { recallForReading } from '../remembered-settings/recall-for-reading.ts';
 
 export type SourceAddress = SystemAddress | { readonly engine: 'backup'; readonly backup: Backup };
@@ -21,6 +21,8 @@ export interface RecoverySource {
   readonly logId: string;
   /** Set if the source is a backup. */
   readonly backupTime: string | undefined;
+  /** Undefined for a backup of a system that is gone. */
+  readonly original: FoundOriginal | undefined;
 }
 
 /** Opens a system for reading. A backup is restored below `scratch`. A preview has none: it uses TMPDIR, and reads only the log. */
@@ -28,17 +30,24 @@ export async function openSource(address: SourceAddress, scratch: string | undef
   const needed = scratch === undefined ? [] : (['database', 'media', 'siteKey'] as const);
   const isFile = address.engine === 'lmdb' && (await stat(address.directory).catch(() => undefined))?.isFile();
   const source: SourceAddress = isFile ? { engine: 'backup', backup: address.directory } : address;
+  // This comes first, because the recovery itself locks a stopped cluster.
+  const running = source.engine === 'backup' ? [] : await findRunning(source, context);
   const { location, manifest } =
     source.engine === 'backup'
       ? await openBackup(source.backup, scratch, context)
-      : { location: await locate(source, context), manifest: undefined };
+      : { location: await locateSystem(source, context), manifest: undefined };
   const { log, damage } = await openSourceLog(location.log, context);
   context.stack.push('source log', () => log.close());
   const recalled =
     source.engine === 'lmdb' || source.engine === 'jetstream'
       ? await recallForReading(context.config, { log, address: source }, needed)
       : {};
-  return { location: { ...location, ...recalled }, log, damage, logId: manifest?.logId ?? log.id, backupTime: manifest?.createdAt };
+  const logId = manifest?.logId ?? log.id;
+  const original =
+    source.engine === 'backup'
+      ? await findOriginalOfBackup(log, logId, context)
+      : { location: nameOfSystem(source), wasRunning: running.length > 0 };
+  return { location: { ...location, ...recalled }, log, damage, logId, backupTime: manifest?.createdAt, original };
 }
 
 async function openBackup(backup: Backup, scratch: string | undefined, { config, ports, operation, stack, onUnpacked }: RecoveryContext) {
@@ -58,12 +67,4 @@ async function openBackup(backup: Backup, scratch: string | undefined, { config,
   const media = manifest.pictures ? undefined : givenSettings(config).media;
   const location: SystemLocation = { log: { engine: 'lmdb', directory }, media, databaseUrl: undefined, siteKey: undefined };
   return { manifest, location };
-}
-
-async function locate(address: SystemAddress, { config, ports, stack }: RecoveryContext): Promise<SystemLocation> {
-  await requireSystem(address);
-  if (address.engine !== 'cluster') return { log: address, ...givenSettings(config) };
-  const { directory } = address;
-  const running = (await findLockHolder(directory)) === undefined ? undefined : await findLocalCluster(directory);
-  return running ? locateCluster(directory, running, config) : startClusterServers(directory, config, ports, stack);
 }

@@ -28,6 +28,8 @@ import { RecoveredHandles, type SettledHandles } from '../log-repair/settle-hand
 /** Describes a log on both sides of the recovery point. */
 export interface Survey extends Decided {
   readonly lastKept: RecordedCommit;
+  /** The number of the last commit that was kept or omitted. */
+  readonly lastRead: number;
   /** State rows that were created after this time are omitted. */
   readonly time: number;
   /**
@@ -163,8 +165,8 @@ export async function surveyLog(
   }
 
   // An erasure that finishes during the first read can result from a deletion that is newer than that read's end.
-  await readToEnd(await readToEnd('start'));
-  if (lastKept === undefined) {
+  const end = await readToEnd(await readToEnd('start'));
+  if (end === 'start' || lastKept === undefined) {
     const start = omitted.first ? `begins at ${new Date(omitted.first.time).toISOString()}: choose a later point` : 'is empty';
     throw new OperationFailed('NOTHING_TO_RECOVER', `there is nothing to recover, because the event log ${start}`);
   }
@@ -183,6 +185,7 @@ export async function surveyLog(
   for (const [stream, key] of accounts) accounts.set(stream, handles.handleOf(stream) ?? key);
   return {
     lastKept,
+    lastRead: end.commit,
     time,
     accounts,
     laterHandles,

@@ -9,6 +9,7 @@ import { OperationFailed } from '../runtime/operation-failed.ts';
 import { readCommits } from '../log-copy/read-commits.ts';
 import { reserveHandle } from './lost-accounts.ts';
 import type { RecoveryContext } from './context.ts';
+import type { RecoverySource } from './source.ts';
 import { createRedactionDigest, type Survey } from './survey.ts';
 
 type Context = Pick<RecoveryContext, 'ports' | 'operation'>;
@@ -17,8 +18,14 @@ type Context = Pick<RecoveryContext, 'ports' | 'operation'>;
  * Writes the kept commits under a new log id, followed by the rewind, the outbound block, what is carried over and the repairs. Returns the new log, which is still open.
  * @throws {OperationFailed} if an erasure has changed the commits since the survey began.
  */
-export async function writeLog(source: EventLog, survey: Survey, directory: string, context: Context): Promise<EventLog> {
-  await copyKeptCommits(source, survey, directory, context);
+export async function writeLog(
+  source: Pick<RecoverySource, 'log' | 'logId' | 'original'>,
+  survey: Survey,
+  directory: string,
+  context: Context,
+): Promise<EventLog> {
+  const original = source.original && { ...source.original, logId: source.logId, lastCommit: survey.lastRead };
+  await copyKeptCommits(source.log, survey, directory, context);
   const log = await openLmdbLog({ eventTypes, directory, ...context.ports });
 
   /** Empties `events`. */
@@ -32,7 +39,7 @@ export async function writeLog(source: EventLog, survey: Survey, directory: stri
 
   try {
     await append(rewindsStream, [{ type: 'SiteRewound', cause: 'recovery' }]);
-    await append(outboundStream, [{ type: 'OutboundBlocked' }]);
+    await append(outboundStream, [{ type: 'OutboundBlocked', ...(original && { original }) }]);
     for (const account of survey.reserved) for (const events of reserveHandle(account)) await append(account.stream, events);
     const pending: DomainEvent[] = [];
     for (const [index, { stream, events, rule, commit }] of survey.carriedOver.entries()) {

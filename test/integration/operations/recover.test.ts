@@ -70,7 +70,7 @@ test.for([
   const head = await log.append(membersOnlyStream, 'no-stream', { time: 20, events: [{ type: `MembersOnly${before}` }] });
   await log.append(membersOnlyStream, head, { time: 40, events: [{ type: `MembersOnly${after}` }] });
   const survey = await surveyLog(log, { commit: Infinity, time: 30 }, operation);
-  const recovered = await writeLog(log, survey, await tempDir('recovered'), { ports, operation });
+  const recovered = await writeLog({ log, logId: log.id, original: undefined }, survey, await tempDir('recovered'), { ports, operation });
   onTestFinished(() => recovered.close());
   expect(await membersOnlySetting.read(recovered)).toMatchObject({ value: isOn });
 });
@@ -83,7 +83,7 @@ test('keeps the latest server key and the domain rules from after the recovery p
   const rule = { domain: 'spam.example', severity: 'suspend', rejectMedia: false, rejectReports: false, comment: '' } as const;
   await log.append(domainRulesStream, 'no-stream', { time: 42, events: [{ type: 'DomainRuleSet', ...rule }] });
   const survey = await surveyLog(log, { commit: Infinity, time: 30 }, operation);
-  const recovered = await writeLog(log, survey, await tempDir('recovered'), { ports, operation });
+  const recovered = await writeLog({ log, logId: log.id, original: undefined }, survey, await tempDir('recovered'), { ports, operation });
   onTestFinished(() => recovered.close());
   expect((await serverKeySetting.read(recovered)).value).toMatchObject(key);
   expect((await domainRulesSetting.read(recovered)).value.ruleFor('a.spam.example')).toEqual(rule);
@@ -105,7 +105,7 @@ test('keeps the handles of later accounts that other servers know, and nothing e
 
   const survey = await surveyLog(log, { commit: Infinity, time: 30 }, operation);
   expect(findWarnings({ ...survey, logId: log.id, backupTime: undefined })).toEqual([expect.stringContaining('password: @u1, @u2. Give')]);
-  const recovered = await writeLog(log, survey, await tempDir('recovered'), { ports, operation });
+  const recovered = await writeLog({ log, logId: log.id, original: undefined }, survey, await tempDir('recovered'), { ports, operation });
   onTestFinished(() => recovered.close());
   const empty = (name: string) => ({ type: 'UserRegistered', handle: name, name, passwordHash: '!' });
   const appended = (await readAll(recovered)).slice(1).filter(({ stream }) => streamOwner(stream));
@@ -443,6 +443,8 @@ describe('an erasure of the source', () => {
     const { log, erase } = await createLog(1, 2, 3);
     const survey = await surveyLog(log, { commit: 2, time: Infinity }, operation);
     await erase(0);
-    await expect(writeLog(log, survey, await tempDir(), { ports, operation })).rejects.toMatchObject({ code: 'COPY_OUTDATED' });
+    await expect(
+      writeLog({ log, logId: log.id, original: undefined }, survey, await tempDir(), { ports, operation }),
+    ).rejects.toMatchObject({ code: 'COPY_OUTDATED' });
   });
 });

@@ -967,6 +967,10 @@ test.each<[json: string, event: DomainEvent]>([
     `["ChannelRevertRequested",2,"r","${otherId}",9,null,true]`,
     { type: 'ChannelRevertRequested', revertId: 'r', managerId: otherId, since: 9, keepsAdmissions: true },
   ],
+  [
+    '["OutboundBlocked",2,{"location":"/data","logId":"l","lastCommit":7,"wasRunning":true}]',
+    { type: 'OutboundBlocked', original: { location: '/data', logId: 'l', lastCommit: 7, wasRunning: true } },
+  ],
   [`["ChannelLinkEnded",2,"abc","${otherId}"]`, { type: 'ChannelLinkEnded', code: 'abc', revokedBy: otherId }],
   [`["ChannelLinkCreated",2,"abc",9,"${otherId}",5]`, { type: 'ChannelLinkCreated', code: 'abc', expiresAt: 9, by: otherId, uses: 5 }],
   [

@@ -1,5 +1,6 @@
 import type { EventLog } from '../../../events/event-log.ts';
 import { outboundStream } from './events.ts';
+import type { Original } from './original.ts';
 import { SiteSetting } from '../../model/settings/site-setting.ts';
 
 /** Why delivery is blocked, or false. */
@@ -8,6 +9,14 @@ export const outboundBlock = new SiteSetting<'recovered' | 'moved' | false>({
   events: ['OutboundBlocked', 'SiteMovedAway', 'OutboundAllowed'],
   initial: false,
   fromLast: ({ type }) => type !== 'OutboundAllowed' && (type === 'SiteMovedAway' ? 'moved' : 'recovered'),
+});
+
+/** The system that a blocked copy is meant to replace, if the recovery found it. */
+export const originalOfCopy = new SiteSetting<Original | undefined>({
+  stream: outboundStream,
+  events: outboundBlock.events,
+  initial: undefined,
+  fromLast: (event) => (event.type === 'OutboundBlocked' ? event.original : undefined),
 });
 
 /** Keeps a second copy of a site from contacting its users and other systems. Everything that delivers messages must ask it first. */
