@@ -116,6 +116,8 @@ test('a damaged log is repaired from the location, and so is the restore of a da
   const data = await freshData('repaired');
   const node = await start(data);
   await waitForBackup(data);
+  const [series] = await readdir(join(folder, 'backup'));
+  expect(await run('status', '--data', data)).toMatch(new RegExp(`its folder +${series}\n`));
   const [ada] = await signUp(node.url, 'ada');
   for (const text of ['Zugzwang', 'later']) await ada.post(text);
   await node.stop();

@@ -8,6 +8,8 @@ import type { BackupProgress, MediaCheck } from './table.ts';
 export interface ContinuousBackupStatus {
   /** Without credentials. */
   readonly location: string;
+  /** This server's folder in the location. Null until the server has reached it. */
+  readonly folder: string | null;
   /** The age of the oldest commit or media file that a restore would lack, or 0. */
   readonly lagSeconds: number;
   /** A restore would have everything up to this time. Null until the first full backup is complete. */
@@ -33,7 +35,7 @@ export async function readContinuousBackup(db: Queryable, log: Log, clock: Pick<
   });
   if (row === undefined) return null;
   const { location, progress } = row;
-  const { fullBackupAt, stateTablesAt, failure = null, notes = [], warnings = [], mediaCheck } = progress;
+  const { folder = null, fullBackupAt, stateTablesAt, failure = null, notes = [], warnings = [], mediaCheck } = progress;
   const [missingSince, now] = [await findOldestMissing(progress, log), clock.now()];
   const lagMs = Math.max(0, now - missingSince);
   const state = fullBackupAt ? `is ${Math.round(lagMs / 1000)} seconds behind` : 'has no full backup yet';
@@ -43,6 +45,7 @@ export async function readContinuousBackup(db: Queryable, log: Log, clock: Pick<
   const warning = failure === null ? lagMs > limits.backupLagWarningMs && `${state}${cause}` : failing;
   return {
     location,
+    folder,
     lagSeconds: lagMs / 1000,
     soundAt: toIso(fullBackupAt && now - lagMs),
     fullBackupAt: toIso(fullBackupAt),

@@ -19,6 +19,8 @@ create table if not exists starling.continuous_backup (
 export interface BackupProgress {
   /** When the server began to back up to this location. */
   readonly startedAt: number;
+  /** The name of this server's series in the location. */
+  readonly folder?: string;
   readonly copiedCommit?: number;
   readonly fullBackupAt?: number | null;
   /** When the copy of the state tables was last known to be current. */

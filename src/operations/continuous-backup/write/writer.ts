@@ -47,6 +47,7 @@ export async function openWriter(source: ContinuousSource, signal: AbortSignal):
     // What is known so far may describe another series than the saved progress does.
     if (full === undefined) return {};
     return {
+      folder: claim.name,
       copiedCommit: commits.copied().commit,
       fullBackupAt: full && full.time,
       stateTablesAt: full && Math.max(full.time, state.currentAt() ?? 0),
