@@ -1,7 +1,7 @@
 import { createRequire } from 'node:module';
 import { availableParallelism, totalmem } from 'node:os';
 import { defineConfig } from 'vitest/config';
-import { LongFilesFirst } from './test/support/long-files-first.ts';
+import { FileOrder } from './test/support/file-order.ts';
 import { QuietReporter } from './test/support/quiet-reporter.ts';
 import { SampleReporter } from './test/support/sample-reporter.ts';
 import { readTurn, runsFile } from './test/support/sampler.ts';
@@ -62,6 +62,7 @@ const project = (name: string, include: string[], { testTimeout = hangTimeoutMs,
     include,
     alias,
     tags,
+    runner: 'test/support/deadline-runner.ts',
     setupFiles: ['test/support/measure-file.ts', 'test/support/sample-tests.ts'],
     execArgv: shortLived,
     testTimeout,
@@ -84,7 +85,7 @@ export default defineConfig({
   test: {
     maxWorkers,
     silent: 'passed-only',
-    sequence: { sequencer: LongFilesFirst },
+    sequence: { sequencer: FileOrder },
     reporters: [new QuietReporter(), new SkipReporter(), new SampleReporter(turn, files), new TimeReporter(cpuSecondsPerFile)],
     projects: [
       project('unit', filesOf('unit'), { testTimeout: 60_000 }),

@@ -12,10 +12,19 @@ export type Turn = number | undefined;
 /** The note of a test that is skipped because it is not its turn. */
 export const leftOutNote = 'runs on another turn';
 
+/** The note of a file that is skipped because its suite has used up its time. */
+export const lateNote = 'time ran out';
+
 export function readTurn({ STARLING_SAMPLE: sample = '' }: NodeJS.ProcessEnv): Turn {
   if (sample === '' || sample === 'all') return undefined;
   if (!/^\d{1,15}$/.test(sample)) throw new Error(`STARLING_SAMPLE must be the number of a turn, or "all", and not "${sample}"`);
   return Number(sample) % turnsPerCycle;
+}
+
+/** When a suite starts its last file, in milliseconds since the epoch. A run of everything has no deadline. */
+export function readDeadline(environment: NodeJS.ProcessEnv): number {
+  const { STARLING_DEADLINE: seconds } = environment;
+  return seconds === undefined || readTurn(environment) === undefined ? Infinity : Number(seconds) * 1_000;
 }
 
 /** `path` is from the root of the repository. */

@@ -1,6 +1,6 @@
 import type { Reporter, TestModule, Vitest } from 'vitest/node';
 import { expectedSkips } from '../expected-skips.ts';
-import { leftOutNote } from './sampler.ts';
+import { lateNote, leftOutNote } from './sampler.ts';
 import { isOutsideJourneys } from './suites.ts';
 
 /** Says what was skipped and why. With STARLING_TEST_STRICT, a skip that is not expected fails the run. */
@@ -30,7 +30,7 @@ export class SkipReporter implements Reporter {
 function skipsOf({ relativeModuleId: file, project, children }: TestModule) {
   return [...children.allTests('skipped')].flatMap((test) => {
     const { note } = test.result() as { readonly note?: string };
-    if (note === leftOutNote || isOutsideJourneys(project.name, test.tags)) return [];
+    if (note === leftOutNote || note === lateNote || isOutsideJourneys(project.name, test.tags)) return [];
     const name = `${file} > ${test.fullName}: ${note ?? ''}`;
     const expected = expectedSkips.find(({ pattern }) => pattern.test(name));
     // Without a note, the outermost name says what the test needs.

@@ -24,7 +24,7 @@ const unmarkable = ['PollVoted.choices', 'InvitationUsed.userIds', 'PostSchedule
  * of seeds would lose a rare command that has nothing to do with the change.
  */
 export async function findCoveringSeeds(): Promise<Coverage> {
-  const personal = new Set(Object.entries(eventTypes).flatMap(([type, { personal }]) => personal.map((field) => `${type}.${field}`)));
+  const personal = new Set(Object.entries(eventTypes).flatMap(([type, event]) => event.personal.map((field) => `${type}.${field}`)));
   let marked = new Set(unmarkable);
   let unused = new Set<string>([...decider.definitions.keys(), ...personal.difference(marked)]);
   const seeds: number[] = [];
