@@ -153,6 +153,19 @@ test('a direct status accepts former and dotted names, and ignores an unknown do
   expect(await amy.refusal('POST', 'statuses', { status: '@example.com', visibility: 'direct' })).toMatch(/Mention at least one/);
 });
 
+test("a reply is refused if its app still has the name that the parent's author has lost", async () => {
+  const [vic, taker] = await joinAll('vic', 'taker');
+  const { id } = await vic.say('Any news?');
+  await rename(vic, 'victor');
+  const reply = (status: string, visibility = 'private') => amy.post('statuses', { status, visibility, in_reply_to_id: id });
+  expect((await reply('@vic yes')).mentions).toMatchObject([{ username: 'victor' }]);
+
+  await give('vic', taker);
+  for (const visibility of ['private', 'direct'])
+    await expect(reply('@vic a secret', visibility)).rejects.toThrow('@vic now belongs to another account');
+  expect((await reply('@victor, meet @vic')).mentions).toHaveLength(2);
+});
+
 test('the source of a status keeps a name that mentions nobody', async () => {
   const [kit] = await joinAll('kit');
   await change(amy, 'createPost', 'text: "@kit from elsewhere", mentions: []');

@@ -4,6 +4,7 @@ import { toPostStatus } from '../entities/status.ts';
 import { findPostByNumericId, requirePost } from '../ids.ts';
 import { fromMastodonLanguage } from '../languages.ts';
 import { findMessageByNumericId } from '../messages.ts';
+import { refuseOutdatedNames } from '../mentions.ts';
 import { route, type Call } from '../route.ts';
 import type { Params } from '../transport/params.ts';
 import { orNotFound, invalid, unsupported, notFound } from '../transport/errors.ts';
@@ -50,6 +51,7 @@ async function create(call: Call) {
   const isDirect = params.text('visibility') === 'direct' || (parent !== undefined && 'sender' in parent);
   const media = await resolveMedia(call, isDirect ? limits.mediaPerMessageMax : mediaLimitOf(context));
   if (!channelId) await refuseRedraft({ text: content.text, media }, params.text('visibility'), parent, context);
+  if (parent && 'author' in parent) await refuseOutdatedNames(content.text, parent, context);
   if (isDirect) {
     if (params.has('scheduled_at')) throw unsupported('scheduling direct messages');
     return sendDirect(call, content.text, media, parent);
