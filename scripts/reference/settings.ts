@@ -64,7 +64,7 @@ export function settingsPage(): string {
       ],
     ),
     'A new `DATABASE_URL` is refused if that database is empty, and a new `STARLING_MEDIA` if that store [lacks the uploads](../running/media.md#storage).',
-    'A copy of a site never inherits the last two rows, because it could damage its original. A restored or moved site asks you for `STARLING_BACKUP_TO` if the original had one, and a data directory that you have renamed or copied asks for each of the four that it used. While the original directory exists, its copy cannot use the same database, media store or backup location.',
+    'A copy of a site does not inherit the last two rows, because it could damage its original. Only a recovered one continues the backup, in a folder of its own, after `starling outbound allow`. A restored or moved site asks you for `STARLING_BACKUP_TO` if the original had one, and a data directory that you have renamed or copied asks for each of the four that it used. While the original directory exists, its copy cannot use the same database, media store or backup location.',
     '## Other variables',
     table(
       ['Variable', 'Description'],

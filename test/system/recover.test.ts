@@ -127,6 +127,10 @@ test('a copy does not replace an original on which something has been deleted si
   for (const name of ['from-running', 'from-file'])
     expect(await allow(name, 1)).toContain(`lacks later deletions, edits or restrictions of the original at ${at('busy')} (PostDeleted)`);
 
+  await recover('busy', 'before-erasure');
+  await run(['erase', '--grace', '0', '--data', at('busy')]);
+  expect(await allow('before-erasure', 1)).toContain('(ErasureCompleted)');
+
   // As on the tutorial's server, the copy takes the original's place.
   await recover('busy', 'from-stopped');
   await rename(at('busy'), at('busy.old'));

@@ -44,7 +44,7 @@ const allow: CommandModule = {
     }
     const result = await allowOutbound(args.switches.has('force'), target, context);
     const sentence = result.wasBlocked
-      ? `Email, Web Push and webhooks are now allowed. Discarded ${counted(result.discardedEmails, 'waiting email')} and all waiting Web Push notifications.`
+      ? `Email, Web Push, webhooks, federation and the continuous backup are now allowed. Discarded ${counted(result.discardedEmails, 'waiting email')} and all waiting Web Push notifications.`
       : 'Email, Web Push and webhooks are already allowed.';
     return printResult(args, context, result, sentence);
   },

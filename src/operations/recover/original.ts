@@ -53,12 +53,13 @@ async function findProblem(original: Original, context: Context): Promise<string
   return isRunning ? `the original is still running at ${location}: stop it, and run this command again` : undefined;
 }
 
+/** A later erasure counts too, because the copy would bring the erased content back into the backup. */
 async function readMissed(log: EventLog, lastCommit: number, { operation }: Context): Promise<Set<EventType>> {
   const missed = new Set<EventType>();
   const end = (await confirmedEnd(log))?.position.commit ?? 0;
   for await (const batch of readCommits(log, { logId: log.id, commit: lastCommit, index: 0 }, end, operation.signal))
     for (const { stream, events } of batch)
-      for (const event of events) if (undoRuleOf(event, stream) !== 'harmless') missed.add(event.type);
+      for (const event of events) if (undoRuleOf(event, stream) !== 'harmless' || event.type === 'ErasureCompleted') missed.add(event.type);
   return missed;
 }
 
