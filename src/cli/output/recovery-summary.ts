@@ -21,7 +21,7 @@ const membersWarning =
   'whoever left a private channel or a group after the backup, or was removed, banned or demoted, has their access back. The website asks the managers of private channels to check their members. Suspend or delete channels again if you had done so.';
 
 const usernamesWarning =
-  'if the site federates, whoever takes the username of an account that was created after the backup gets its follows and direct messages from other servers. Let those members sign up again before you admit anyone else.';
+  'if the site federates, whoever takes the username of an account that was created or renamed after the backup gets its follows and direct messages from other servers. Let those members sign up or rename themselves again before you admit anyone else.';
 
 const erasedNames: Partial<Record<EventType, string>> = {
   AccountDeleted: 'account',
@@ -77,7 +77,7 @@ export function findWarnings(recovery: RecoveryPreview & Partial<RecoveredSystem
     omitted.hasMigration &&
       'rows that were migrated after the point are undone, including their deletions and edits, so begin the next migration with a complete, current export. The users and channels that it creates again lack the bans, blocks, roles, privacy settings and deletions that only Starling had.',
     backupTime &&
-      `all deletions, suspensions, blocks and password changes since the backup of ${backupTime} are undone, and cannot be counted.`,
+      `all deletions, suspensions, blocks, and changes of passwords and usernames since the backup of ${backupTime} are undone, and cannot be counted.`,
     backupTime && membersWarning,
     backupTime && usernamesWarning,
     backupTime && settingsWarning(directory),
@@ -100,7 +100,7 @@ export function findWarnings(recovery: RecoveryPreview & Partial<RecoveredSystem
 /** For a restore, which cannot know what it undoes. */
 export function restoreWarnings(savedAt: string, directory?: string): string[] {
   return [
-    `whatever happened after ${savedAt}, the time of the backup, may be undone, including deletions, erasures, suspensions, blocks and password changes. Repeat those before you open the site.`,
+    `whatever happened after ${savedAt}, the time of the backup, may be undone, including deletions, erasures, suspensions, blocks, and changes of passwords and usernames. Repeat those before you open the site.`,
     membersWarning,
     settingsWarning(directory),
     'scheduled posts that are overdue at the first start are not published, and wait for their authors. Later ones are published, even if their authors canceled them after the backup, so ask your members to check them.',
