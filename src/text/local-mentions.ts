@@ -7,14 +7,15 @@ const qualifiedMention = new RegExp(String.raw`(?<![\p{Cased}\d_/@])(@\w[\w.]{0,
 
 /**
  * Rewrites `@ada@HOST` to `@ada` where HOST is this server. Mentions are derived from the stored text, and that must not depend on the public URL,
- * which can change. So the host is removed before a text is stored.
+ * which can change. So the host is removed before a text is stored. `nameOf` can choose another name, or keep the address with undefined.
  */
-export function shortenLocalMentions(text: string, publicUrl: string): string {
+export function shortenLocalMentions(text: string, publicUrl: string, nameOf = (name: string): string | undefined => name): string {
   if (!/@[\w.]{1,30}@/.test(text)) return text;
   const own = new URL(publicUrl);
   const shorten = (mention: string, handle: string, typedHost: string): string => {
     const host = parseUrl(`${own.protocol}//${typedHost}`)?.host;
-    return host === own.host || host === own.hostname ? handle : mention;
+    const name = host === own.host || host === own.hostname ? nameOf(handle.slice(1)) : undefined;
+    return name === undefined ? mention : `@${name}`;
   };
   return textParts(text)
     .map((part) => (part.type === 'text' ? part.text.replaceAll(qualifiedMention, shorten) : part.text))

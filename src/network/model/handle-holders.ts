@@ -31,6 +31,19 @@ export async function readHolder(db: Queryable, nameId: UserId): Promise<UserId 
 }
 
 /**
+ * Like `readHolder`, for `NAME@HOST` with this site's host. Once the site has federated, that stays with its holder even if the name passes on.
+ */
+export async function readAddressHolder(db: Queryable, nameId: UserId): Promise<UserId | undefined> {
+  const [row] = await db.query<{ id: UserId | null }>({
+    name: 'holder of an address',
+    text: `select case when handle is not null then user_id end as id from ${live}.handles
+      where name_id = $1 order by is_address desc, place desc limit 1`,
+    values: [nameId],
+  });
+  return row ? (row.id ?? undefined) : nameId;
+}
+
+/**
  * Returns undefined for a name that leads to the account with that key. Most names are the current handle of that account, whose row the
  * request needs anyway. A cached row proves that too, because it takes two completed renames to give the name to someone else.
  */

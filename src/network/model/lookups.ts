@@ -7,7 +7,7 @@ import type { Context, NetworkServices } from './context.ts';
 import { loadOrWait, waitForLogTail } from './read-your-writes.ts';
 import { normalizeAddress, isRemoteHandle } from '../../text/addresses.ts';
 import { live } from './sql/live-schema.ts';
-import { readHolder, resolveHandle, resolveShownHandle } from './handle-holders.ts';
+import { readAddressHolder, readHolder, resolveHandle, resolveShownHandle } from './handle-holders.ts';
 
 /** Parses a local handle leniently, in the forms that users type or paste. */
 export function parseHandleInput(input: string): Handle | undefined {
@@ -16,31 +16,56 @@ export function parseHandleInput(input: string): Handle | undefined {
 
 /** Also accepts `name@host`. Never use it to log in or to sign up. */
 export function parseAccountInput(input: string, publicUrl?: string): Handle | undefined {
-  const handle = normalizeHandle(input) ?? normalizeAddress(input);
+  const handle = (normalizeHandle(input) ?? normalizeAddress(input)) as Handle | undefined;
+  const name = nameInOwnAddress(handle, publicUrl);
+  return name === undefined ? handle : parseHandleInput(name);
+}
+
+function nameInOwnAddress(handle: Handle | undefined, publicUrl: string | undefined): string | undefined {
   const [name, host] = handle?.split('@') ?? [];
-  return host && publicUrl && host === new URL(publicUrl).host ? parseHandleInput(name!) : (handle as Handle | undefined);
+  return host && publicUrl && host === new URL(publicUrl).host ? name : undefined;
 }
 
 // These three return the id of the account that an id, a handle or a `name@host` names. The account may not exist. No handle looks like an id.
 
-export async function resolveUserId(input: string, context: Context): Promise<UserId | undefined> {
-  const handle = parseAccountInput(input, context.services.publicUrl);
-  return handle ? resolveHandle(handle, context) : parseUserId(input);
+export function resolveUserId(input: string, context: Context): Promise<UserId | undefined> {
+  return resolveInput(input, context.services, (handle) => resolveHandle(handle, context));
 }
 
 /** Uses the hydration cache if it is attached, so it is meant for display. */
-export async function resolveShownUserId(input: string, context: Context): Promise<UserId | undefined> {
-  const handle = parseAccountInput(input, context.services.publicUrl);
-  return handle ? resolveShownHandle(handle, context) : parseUserId(input);
+export function resolveShownUserId(input: string, context: Context): Promise<UserId | undefined> {
+  return resolveInput(input, context.services, (handle) => resolveShownHandle(handle, context));
 }
 
 /** For a caller without a request. It does not wait for the read model. */
-export async function readUserId(
+export function readUserId(input: string, services: LookupServices): Promise<UserId | undefined> {
+  return resolveInput(input, services, (handle) => readHolder(services.database, nameIdOf(handle, services.namespace)));
+}
+
+type LookupServices = Pick<NetworkServices, 'database' | 'namespace' | 'publicUrl'>;
+
+async function resolveInput(
   input: string,
-  services: Pick<NetworkServices, 'database' | 'namespace' | 'publicUrl'>,
+  { database, namespace, publicUrl }: LookupServices,
+  resolve: (handle: Handle) => Promise<UserId | undefined>,
 ): Promise<UserId | undefined> {
-  const handle = parseAccountInput(input, services.publicUrl);
-  return handle ? readHolder(services.database, nameIdOf(handle, services.namespace)) : parseUserId(input);
+  const handle = parseAccountInput(input);
+  const name = nameInOwnAddress(handle, publicUrl);
+  if (name === undefined) return handle ? resolve(handle) : parseUserId(input);
+  const local = parseHandleInput(name);
+  return local ? readAddressHolder(database, nameIdOf(local, namespace)) : parseUserId(name);
+}
+
+/** The name that leads to the holder of this site's address `NAME@HOST`. That is `name` itself, unless it has passed to another account. */
+export async function findNameOfAddress(name: string, context: Context): Promise<string | undefined> {
+  const { services, loaders } = context;
+  const handle = parseHandleInput(name);
+  if (handle === undefined) return name;
+  const [id, holderId] = await Promise.all([
+    readAddressHolder(services.database, nameIdOf(handle, services.namespace)),
+    resolveHandle(handle, context),
+  ]);
+  return id === holderId ? name : id && (await loaders.users.load(id))?.handle;
 }
 
 /** Resolves each input, and leaves out those that name nobody. */

@@ -177,6 +177,20 @@ describe('after two accounts have swapped their handles', async () => {
     }
   });
 
+  test("a member who uses one's full address reaches that account, and not the holder of the name", async () => {
+    const { id } = await ben.post(`Only for @gil@${host}`, { visibility: 'FOLLOWERS' });
+    expect(await lastMention(gil)).toEqual(['@hal hal']);
+    expect(await hal.ask(`{ post(id: "${id}") { text } }`)).toEqual({ post: null });
+
+    await change(ada, 'sendMessage', `to: ["gil@${host}"], text: "Psst"`);
+    expect([await messageTexts(gil, 'ada'), await messageTexts(hal, 'ada')]).toEqual([['Psst'], []]);
+
+    expect(await ben.ask(`{ resolve(text: "@gil@${host}") { user { id } } }`)).toEqual({ resolve: { user: { id: gilId } } });
+    const app = appAt(origin);
+    expect((await app.get(`accounts/lookup?acct=gil@${host}`)).uri).toBe(uriOf(gil));
+    expect((await app.get(`/api/v2/search?type=accounts&q=gil@${host}`)).accounts[0].uri).toBe(uriOf(gil));
+  });
+
   test('exported and imported lists have their addresses', async () => {
     await change(ben, 'follow', 'handle: "hal"');
     const file = join(await tempDir('renames'), 'export.zip');
@@ -207,9 +221,12 @@ test('an account with a foreign handle falls back on its newest own name, and ne
   await forget(ida, 'idun');
   expect(lastReceived('Update')['object'].preferredUsername).toBe(id);
   expect([await webFinger('ida'), await webFinger('idun'), await webFinger(id)]).toEqual([404, 404, [id, uriOf(ida)]]);
+  expect(await ben.ask(`{ user(handle: "${id}@${host}") { id } }`)).toEqual({ user: { id } });
 
   await forget(jon, 'jon');
   expect(await webFinger('jon')).toBe(404);
+  const { id: postId } = await ben.post(`For @jon@${host}`, { visibility: 'FOLLOWERS' });
+  expect(await ida.ask(`{ user(handle: "jon@${host}") { id } post(id: "${postId}") { id } }`)).toEqual({ user: null, post: null });
 });
 
 test('an account that signs up with a dotted name has a generated key', async () => {

@@ -24,7 +24,7 @@ const requireViewer = async ({ context }: Call) => ({ id: viewerOf(context) });
 export const accountRoutes = [
   publicRoute('GET accounts/:id', 'read:accounts', async (call) => toAccount(await requireUser(call), call.context)),
   publicRoute('GET accounts/lookup', 'read:accounts', async ({ params, context }) =>
-    toAccount(orNotFound(await getUser(context, { handle: withoutHost(params.required('acct'), context) })), context),
+    toAccount(orNotFound(await getUser(context, { handle: toAccountInput(params.required('acct'), context) })), context),
   ),
   publicRoute('GET accounts', 'read:accounts', byIdsHandler(40, toAccount)),
   route('GET accounts/relationships', 'read:follows', byIdsHandler(200, toRelationship)),
@@ -40,11 +40,18 @@ export const accountRoutes = [
   route('GET suggestions', 'read:accounts', async (call) => (await suggested(call)).map(({ account }) => account)),
 ];
 
-/** Strips the host from `name@HOST` if it is this server. */
-export function withoutHost(input: string, { clientInfo }: Context): string {
+/** The name in `name@HOST` if that is this server. Apps may omit its port. */
+export function nameAtThisServer(input: string, { clientInfo }: Context): string | undefined {
   const { host, hostname } = new URL(clientInfo.publicUrl);
   const [, name, at = ''] = /^(@?[^@]+)@(.+)$/.exec(input) ?? [];
-  return name && [host, hostname].includes(at.toLowerCase()) ? name : input;
+  return [host, hostname].includes(at.toLowerCase()) ? name : undefined;
+}
+
+/** Spells an account as the use cases expect it. Without a public URL, they do not know this server's host. */
+export function toAccountInput(input: string, context: Context): string {
+  const [name, { publicUrl }] = [nameAtThisServer(input, context), context.services];
+  if (name === undefined) return input;
+  return publicUrl === undefined ? name : `${name}@${new URL(publicUrl).host}`;
 }
 
 /** @throws {MastodonError} */

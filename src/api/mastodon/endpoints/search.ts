@@ -9,7 +9,7 @@ import {
   type SearchInput,
 } from '../../../network/feeds/search/service.ts';
 import type { Context } from '../../../network/model/context.ts';
-import { parseHandleInput } from '../../../network/model/lookups.ts';
+import { findNameOfAddress, parseHandleInput } from '../../../network/model/lookups.ts';
 import type { PostRow } from '../../../network/model/rows/post-row.ts';
 import type { UserRow } from '../../../network/model/rows/user-row.ts';
 import { toAccount } from '../entities/account.ts';
@@ -21,7 +21,7 @@ import { fromConnection } from '../readers.ts';
 import { isOutsideScopes } from '../redaction.ts';
 import { publicRoute, route, type Call } from '../route.ts';
 import { orNotFound, MastodonError } from '../transport/errors.ts';
-import { withoutHost } from './accounts.ts';
+import { nameAtThisServer, toAccountInput } from './accounts.ts';
 import { findKnownReference, isLookupFailure, resolveReference } from '../../../network/feeds/search/resolve.ts';
 import type { Resolved } from '../../../network/model/ports/fediverse.ts';
 import { addressOfHandle } from '../../../text/addresses.ts';
@@ -67,7 +67,8 @@ async function searchAll(call: Call) {
 async function findUsers(text: string, call: Call): Promise<readonly UserRow[]> {
   const { params, context } = call;
   if (isUrl(text)) return awaitNonNull([lookUp(text, call).then(({ user }) => user ?? null)]);
-  const name = withoutHost(text, context);
+  const local = nameAtThisServer(text, context);
+  const name = (local && (await findNameOfAddress(local, context))) ?? text;
   // Apps look a user up this way before they unblock or unmute them, with or without the @.
   const query = parseHandleInput(name) ? `@${parseHandleInput(name)}` : name;
   const users = await (/\S@/.test(name) ? findByAddress(query, call) : topResults(searchForUsers, query, context));
@@ -93,7 +94,7 @@ async function findPosts(query: string, count: number, call: Call): Promise<read
     return post && !isOutsideScopes(post, context) ? [post] : [];
   }
   const author = params.text('account_id');
-  const local = query.replaceAll(/(?<=from:)\S+/g, (handle) => withoutHost(handle, context));
+  const local = query.replaceAll(/(?<=from:)\S+/g, (handle) => toAccountInput(handle, context));
   const text = author ? `${local} from:${orNotFound(await findUserByNumericId(author, context)).id}` : local;
   const includeChannels = context.session !== null && hasScope(context.session, 'read:statuses');
   const matches = fromConnection(searchCursorKind('POSTS', text), (args) => searchForPosts(context, { ...args, text, includeChannels }));

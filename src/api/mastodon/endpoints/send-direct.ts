@@ -27,7 +27,7 @@ export async function sendDirect(call: Call, input: string, media: readonly Medi
   const { params, context } = call;
   if ((params.text('visibility') ?? 'direct') !== 'direct') throw invalid('A reply to a direct message must also be a direct message.');
   if (params.has('poll') || params.has('quoted_status_id')) throw unsupported('polls or quotes in direct messages');
-  const handles = await findNames(normalizeText(input, context), context);
+  const handles = await findNames(await normalizeText(input, context), context);
   const recipients = await (parent && 'sender' in parent
     ? resolveReplyRecipients(handles, parent, context)
     : resolveMentionedRecipients(handles, context));

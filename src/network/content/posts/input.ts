@@ -1,4 +1,5 @@
 import { shortenLocalMentions } from '../../../text/local-mentions.ts';
+import { findNameOfAddress } from '../../model/lookups.ts';
 import type { Context } from '../../model/context.ts';
 import { limits } from '../../../config/limits.ts';
 import { hasMoreGraphemes, isVisible } from '../../../text/visible-text.ts';
@@ -56,8 +57,15 @@ function parseLanguage(input: string): string {
 }
 
 /** Converts what a user typed into a post, an edit or a direct message to the text that is stored. */
-export function normalizeText(input: string, { clientInfo }: Pick<Context, 'clientInfo'>): string {
-  return input.length > longestPostText ? input : shortenLocalMentions(input, clientInfo.publicUrl);
+export async function normalizeText(input: string, context: Context): Promise<string> {
+  if (input.length > longestPostText) return input;
+  const { publicUrl } = context.clientInfo;
+  const typed = new Set<string>();
+  shortenLocalMentions(input, publicUrl, (name) => void typed.add(name));
+  if (typed.size === 0) return input;
+  const mentioned = [...typed].slice(0, limits.mentionsMax);
+  const names = new Map(await Promise.all(mentioned.map(async (name) => [name, await findNameOfAddress(name, context)] as const)));
+  return shortenLocalMentions(input, publicUrl, (name) => names.get(name));
 }
 
 /** The input of a use case that acts on an existing post. */

@@ -1,7 +1,6 @@
 import { nameIdOf, parseUserId, type UserId } from '../../../events/ids.ts';
-import type { Handle } from '../../../platform/handle.ts';
-import { findHeldName, readName } from '../../identity/handles/queries.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';
+import { readAddressHolder } from '../../model/handle-holders.ts';
 import { parseHandleInput } from '../../model/lookups.ts';
 import { profileUrl, type UserRow } from '../../model/rows/user-row.ts';
 import { live } from '../../model/sql/live-schema.ts';
@@ -38,15 +37,11 @@ export async function findAddressOwner(context: Context, name: string): Promise<
   const [handle, id] = [parseHandleInput(name), parseUserId(name)];
   if (handle === undefined) return id && readAddressedAccount(services, id);
   await services.hydration.attachCache(loaders);
-  const user = await loaders.shownUser(nameIdOf(handle, services.namespace));
-  return user?.handle === handle && !user.keepsAddress ? { ...user, addressName: handle } : readAddressOwner(context, handle);
-}
-
-async function readAddressOwner({ services }: Context, handle: Handle): Promise<AddressedAccount | undefined> {
-  const { nameId, addressOwnerId, owner } = await readName(services, handle);
-  const id = addressOwnerId ?? owner?.id;
-  const account = id ? await readAddressedAccount(services, id) : undefined;
-  return account && (await findHeldName(services.database, nameId, account.id))?.isForgotten ? undefined : account;
+  const nameId = nameIdOf(handle, services.namespace);
+  const user = await loaders.shownUser(nameId);
+  if (user?.handle === handle && !user.keepsAddress) return { ...user, addressName: handle };
+  const holderId = await readAddressHolder(services.database, nameId);
+  return holderId && readAddressedAccount(services, holderId);
 }
 
 /** Redirects to the profile, whatever its handle is. */

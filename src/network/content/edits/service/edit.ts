@@ -124,7 +124,7 @@ async function mergeContent(context: Context, post: PostRow, input: ParsedInput)
   const poll = input.poll && post.poll && editPoll(await withEarlyEnd(context, post.id, post.poll), input.poll, context.services);
   const shown = input.hasCurrentHandles && input.text != null ? await asShown(context, post) : post;
   // An unchanged text stays as it is stored, because longer handles could make it too long.
-  const [previous, newText] = text === shown.text ? [post, post.text] : [shown, normalizeText(text ?? '', context)];
+  const [previous, newText] = text === shown.text ? [post, post.text] : [shown, await normalizeText(text ?? '', context)];
   const mentioned = await reviseMentions(context, previous, newText, input.mentions);
   if (!mentioned.ok) return mentioned;
   return {

@@ -120,7 +120,7 @@ export async function preparePost(context: Context, input: CreatePostInput): Pro
   const { clock, random } = context.services;
 
   checkStorable(input.text, 'text');
-  const text = normalizeText(input.text, context);
+  const text = await normalizeText(input.text, context);
   const replyRestriction = parseReplyRestriction(input);
   const visibility = input.visibility === 'CHANNEL' ? null : (input.visibility ?? null);
   const options = parsePostOptions({ ...input, visibility });

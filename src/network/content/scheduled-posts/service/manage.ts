@@ -88,7 +88,7 @@ async function update(
 async function tryUpdate(context: Context, current: ScheduledPost, input: Omit<UpdateInput, 'id'>): Promise<ScheduleResult> {
   const changed = await applyChanges(context, current.details, input);
   if (!changed.ok) return changed;
-  const text = normalizeText(input.text ?? current.text, context);
+  const text = await normalizeText(input.text ?? current.text, context);
   const mentioned = await reviseMentions(context, { ...current.details, text: current.text }, text);
   if (!mentioned.ok) return mentioned;
   const { mentions: _mentions, resolvedNames: _names, ...details } = changed.details;

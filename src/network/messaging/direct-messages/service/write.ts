@@ -55,13 +55,14 @@ export async function sendMessage(context: Context, input: SendMessageInput): Pr
   if (!attached.ok) return attached;
   const { media } = attached;
 
+  const text = await normalizeText(input.text, context);
   const addressees = await findAddressees(context, conversation, input);
   const refusal = findRefusal(conversation, addressees, recipientField) ?? (await checkRecipients(context, conversation, recipientField));
   const command: SendMessage = {
     type: 'SendMessage',
     messageId: newTimedId(services.clock, services.random) as MessageId,
     ...addressTo(conversation, viewerId, addressees),
-    text: normalizeText(input.text, context),
+    text,
     ...contactStatusOf(conversation),
     ...(refusal && { standing: 'closed' }),
     ...(media.length > 0 && { media }),
