@@ -164,6 +164,11 @@ test("a reply is refused if its app still has the name that the parent's author 
   for (const visibility of ['private', 'direct'])
     await expect(reply('@vic a secret', visibility)).rejects.toThrow('@vic now belongs to another account');
   expect((await reply('@victor, meet @vic')).mentions).toHaveLength(2);
+
+  // No app has filled in these names.
+  for (const user of [vic, taker]) await user.post('statuses', { status: 'It is @vic', in_reply_to_id: id });
+  const later = await vic.say('Anything else?');
+  expect((await amy.post('statuses', { status: '@vic look', in_reply_to_id: later.id })).mentions).toMatchObject([{ username: 'vic' }]);
 });
 
 test('the source of a status keeps a name that mentions nobody', async () => {

@@ -6,6 +6,8 @@ import type { PostRow } from '../../network/model/rows/post-row.ts';
 import { localNamesIn } from '../../network/model/values/names-in-text.ts';
 import { resolveNames } from '../../network/content/posts/mentions.ts';
 import { longestPostText } from '../../network/content/posts/text-rules.ts';
+import { normalizeText } from '../../network/content/posts/input.ts';
+import { isTakenAfter } from '../../network/identity/handles/queries.ts';
 import { keyOf, type UserRow } from '../../network/model/rows/user-row.ts';
 import { keyOfName, type ResolvedName } from '../../network/model/values/resolved-names.ts';
 import { awaitNonNull } from './pagination.ts';
@@ -46,18 +48,19 @@ export async function loadVisibleNamedUsers(stored: StoredText, context: Context
  * An app begins a reply with the names in its own copy of the parent, and one of them may have passed to another account since.
  * @throws {MastodonError} if the text has such a name, and does not mention its former holder.
  */
-export async function refuseOutdatedNames(text: string, parent: PostRow, context: Context): Promise<void> {
-  const participants = [parent.author, ...(await loadVisibleNamedUsers(parent, context))].filter(({ key }) => key !== undefined);
-  if (participants.length === 0 || text.length > longestPostText) return;
-  const [former, { resolvedNames }] = await Promise.all([
-    resolveNamesAmong(context.services, text, participants),
-    resolveNames(context, text),
-  ]);
+export async function refuseOutdatedNames(input: string, parent: PostRow, context: Context): Promise<void> {
+  const { services, viewerId } = context;
+  const named = [parent.author, ...(await loadVisibleNamedUsers(parent, context))];
+  const renamed = named.filter(({ id, key }) => key !== undefined && id !== viewerId);
+  if (renamed.length === 0 || input.length > longestPostText) return;
+  const text = await normalizeText(input, context);
+  const [former, { resolvedNames }] = await Promise.all([resolveNamesAmong(services, text, renamed), resolveNames(context, text)]);
   const names = localNamesIn(text);
   const mentioned = names.map((name) => keyOfName(name, resolvedNames));
   for (const [index, name] of names.entries()) {
-    const meant = participants.find((user) => keyOf(user) === keyOfName(name, former));
-    if (meant && mentioned[index] && !mentioned.includes(keyOf(meant)))
-      throw invalid(`@${name} now belongs to another account. Write @${meant.handle} instead or, to mention both, add it.`);
+    const [meant, holder] = [renamed.find((user) => keyOf(user) === keyOfName(name, former)), mentioned[index]];
+    if (!meant || !holder || mentioned.includes(keyOf(meant)) || userIdOf(holder, services.namespace) === viewerId) continue;
+    if (await isTakenAfter(services, name, parent.position))
+      throw invalid(`@${name} now belongs to another account. Write @${meant.handle} instead, or add @${meant.handle} to mention both.`);
   }
 }

@@ -1,5 +1,6 @@
 import { limits } from '../../../config/limits.ts';
 import { nameIdOf, type UserId } from '../../../events/ids.ts';
+import { positionParameter, type Position } from '../../../events/position.ts';
 import { generatedHandlePattern, type AccountKey, type Handle } from '../../../platform/handle.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { NetworkServices } from '../../model/context.ts';
@@ -100,6 +101,12 @@ export async function findHeldName(db: Queryable, nameId: UserId, id: UserId): P
 /** Whether a renamed account has or had the handle, and has not forgotten it. */
 export async function hasHadHandle({ database, namespace }: NameServices, id: UserId, handle: string): Promise<boolean> {
   return (await findHeldName(database, nameIdOf(handle as Handle, namespace), id))?.isForgotten === false;
+}
+
+/** Whether the name's latest holder got it after this position. */
+export async function isTakenAfter({ database, namespace }: NameServices, handle: Handle, position: Position): Promise<boolean> {
+  const text = `select from ${live}.handles where name_id = $1 and place > $2 limit 1`;
+  return (await database.query({ text, values: [nameIdOf(handle, namespace), positionParameter(position)] })).length > 0;
 }
 
 /** The log positions of the user's latest renames, newest first. */
