@@ -265,6 +265,11 @@ describe('backing up a cluster', () => {
     expect(await siteKeyOf(at('restored'))).toBe(await siteKeyOf(at('single')));
     await run(['recover', at('erased.tar.gz'), at('recovered'), '--until', 'end'], settings);
     expect(await run(['events', '--data', at('recovered')], {})).toContain('after the backup');
+
+    // Without its NATS servers, the recovery cannot tell whether the cluster is still running.
+    await run(['recover', at('erased.tar.gz'), at('unchecked'), '--until', 'end'], {});
+    const allowed = await runStarling(['outbound', 'allow', '--data', at('unchecked')]);
+    expect(allowed).toMatchObject({ exitCode: 1, output: expect.stringContaining('set its NATS_URL') });
   });
 });
 

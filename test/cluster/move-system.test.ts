@@ -152,14 +152,15 @@ test('the commands in the manual move a whole system into a cluster and back', s
   expect(await run(moveBack, env, 1)).toContain('Starling is running on jetstream:moved');
 
   await run(['recover', 'jetstream:moved', at('recovered'), '--until', 'end'], env);
-  const allowCopy = ['outbound', 'allow', '--data', at('recovered')];
-  expect(await run(allowCopy, { NATS_URL: env.NATS_URL }, 1)).toContain('the original is still running at jetstream:moved');
-  expect(await run(allowCopy, {}, 1)).toContain('cannot be read at jetstream:moved');
   await expect(start('recovered', { DATABASE_URL: env.DATABASE_URL })).rejects.toThrow('could damage its original');
   expect(await run(['move', at('recovered'), 'jetstream:recovered'], await newSettings('media'), 1)).toContain('needs its own media store');
   expect(await run(['move', at('recovered'), 'jetstream:recovered'], env, 1)).toContain('already run on the target database');
-  await run(['move', at('recovered'), 'jetstream:recovered'], await newSettings('recovered-media'));
+  const ofCopy = await newSettings('recovered-media');
+  await run(['move', at('recovered'), 'jetstream:recovered'], ofCopy);
+  const allowCopy = ['outbound', 'allow', '--log', 'jetstream', '--space', 'recovered', '--data', at('copy-node')];
+  expect(await run(allowCopy, ofCopy, 1)).toContain('the original is still running at jetstream:moved');
   await node.stop();
+  expect(await run(allowCopy, ofCopy)).toContain('now allowed');
 
   expect(await run(moveBack, { ...env, STARLING_MEDIA: 'none' }, 1)).toContain('images of the source were not found');
   expect(await exists(at('data-new'))).toBe(false);

@@ -122,6 +122,8 @@ test('a copy does not replace an original on which something has been deleted si
   const allow = (name: string, expected: number, ...flags: string[]) => run(['outbound', 'allow', '--data', at(name), ...flags], expected);
   await recover('busy', 'from-running');
   await recover('busy.tar.gz', 'from-file');
+  const [newcomer] = await signUp(source.url, 'newcomer');
+  await act(newcomer, 'updateProfile', 'name: "Not in any copy"');
   await act(ada, 'deletePost', `id: "${id}"`);
   await source.stop();
   for (const name of ['from-running', 'from-file'])
@@ -136,10 +138,10 @@ test('a copy does not replace an original on which something has been deleted si
   await rename(at('busy'), at('busy.old'));
   await rename(at('from-stopped'), at('busy'));
   expect(await allow('busy', 0)).toContain('now allowed');
-  expect(await allow('from-running', 1)).toContain('the original kept running after the recovery, and cannot be read');
+  expect(await allow('from-running', 1)).toContain('may have kept running after the recovery, but cannot be read');
   expect(await allow('from-running', 0, '--force')).toContain('now allowed');
 
-  await recover('busy-backup', 'from-lost');
+  expect(await recover('busy-backup', 'from-lost')).toContain('The original was not found');
   expect(await allow('from-lost', 0)).toContain('now allowed');
 });
 

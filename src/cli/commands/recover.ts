@@ -96,7 +96,9 @@ export async function run(
     `  ${commandInDirectory('start', to.directory)}`,
     'It sends no email, Web Push notifications or webhooks, and does not federate, until you run:',
     `  ${commandInDirectory('outbound allow', to.directory)}`,
-    'Stop the original before that. If anything has been deleted or restricted there in the meantime, the command asks you to recover again.',
+    recovered.original
+      ? 'Stop the original before that. If anything has been deleted or restricted there in the meantime, the command asks you to recover again.'
+      : 'The original was not found on this machine. If it is still running, stop it and recover again before that, or its later deletions and restrictions are lost.',
   ];
   for (const line of lines) terminal.print(line);
   return backup?.continuous?.lostCommits ? 1 : 0;

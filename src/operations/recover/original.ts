@@ -1,6 +1,7 @@
 import { confirmedEnd } from '../../events/confirmed-end.ts';
 import type { EventLog } from '../../events/event-log.ts';
 import type { EventType } from '../../events/event-types.ts';
+import { streamOwner, type StreamName } from '../../events/ids.ts';
 import { undoRuleOf } from '../../network/events.ts';
 import type { Original } from '../../network/instance/outbound/original.ts';
 import { createShutdownStack } from '../../node/shutdown-stack.ts';
@@ -19,12 +20,15 @@ type Context = Omit<RecoveryContext, 'stack'>;
 
 export type FoundOriginal = Pick<Original, 'location' | 'wasRunning'>;
 
-/** Finds the system that a backup was made of, if it still exists. Its remembered settings say where it was. */
+const isCluster = (location: string): boolean => location.startsWith('jetstream:');
+
+/** Finds the system that a backup was made of, from the remembered settings. Returns undefined if its directory is gone. */
 export async function findOriginalOfBackup(backup: EventLog, logId: string, context: Context): Promise<FoundOriginal | undefined> {
   const settings = [...((await readRecord(backup))?.values() ?? [])];
   for (const location of new Set(settings.filter((setting) => setting.logId === logId).map((setting) => setting.location))) {
     const wasRunning = await inspect({ location, logId }, context, async (_, isRunning) => isRunning);
-    if (wasRunning !== undefined) return { location, wasRunning };
+    // A cluster that is out of reach may just have other NATS servers than the operator's shell.
+    if (wasRunning !== undefined || isCluster(location)) return { location, wasRunning: wasRunning ?? true };
   }
   return undefined;
 }
@@ -41,15 +45,14 @@ async function findProblem(original: Original, context: Context): Promise<string
     isRunning,
     missed: await readMissed(log, lastCommit, context),
   }));
-  const again = 'delete this copy, and run "starling recover" again on the original';
   if (found === undefined) {
     if (!wasRunning) return undefined;
-    const hint = location.startsWith('jetstream:') ? ' with this NATS_URL' : '';
-    return `the original kept running after the recovery, and cannot be read at ${location}${hint}, so this copy may lack its later deletions and restrictions. To keep them, stop the original, ${again}`;
+    const remedy = isCluster(location) ? 'set its NATS_URL' : 'move it back or repair it';
+    return `the original may have kept running after the recovery, but cannot be read at ${location}, so this copy may lack its later deletions and restrictions. If it still exists, ${remedy}, and run this command again`;
   }
   const { isRunning, missed } = found;
   if (missed.size > 0)
-    return `this copy lacks later deletions, edits or restrictions of the original at ${location} (${[...missed].join(', ')}). To keep them, ${isRunning ? 'stop the original, ' : ''}${again}`;
+    return `this copy lacks later deletions, edits or restrictions of the original at ${location} (${[...missed].join(', ')}). To keep them, ${isRunning ? 'stop the original, ' : ''}delete this copy, and run "starling recover" again on the original`;
   return isRunning ? `the original is still running at ${location}: stop it, and run this command again` : undefined;
 }
 
@@ -57,9 +60,14 @@ async function findProblem(original: Original, context: Context): Promise<string
 async function readMissed(log: EventLog, lastCommit: number, { operation }: Context): Promise<Set<EventType>> {
   const missed = new Set<EventType>();
   const end = (await confirmedEnd(log))?.position.commit ?? 0;
+  // The copy has nothing of these accounts, so it can revive nothing either.
+  const laterAccounts = new Set<StreamName>();
   for await (const batch of readCommits(log, { logId: log.id, commit: lastCommit, index: 0 }, end, operation.signal))
-    for (const { stream, events } of batch)
+    for (const { stream, firstVersion, events } of batch) {
+      if (firstVersion === 0 && streamOwner(stream) !== undefined) laterAccounts.add(stream);
+      if (laterAccounts.has(stream)) continue;
       for (const event of events) if (undoRuleOf(event, stream) !== 'harmless' || event.type === 'ErasureCompleted') missed.add(event.type);
+    }
   return missed;
 }
 

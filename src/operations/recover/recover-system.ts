@@ -26,7 +26,7 @@ import { endBeforeDamage } from './damaged-source.ts';
 
 export interface RecoveryPreview extends Survey, Pick<RecoverySource, 'logId' | 'backupTime' | 'damage'> {}
 
-export interface RecoveredSystem extends RecoveryPreview {
+export interface RecoveredSystem extends RecoveryPreview, Pick<RecoverySource, 'original'> {
   readonly hasTables: boolean;
   /** Images that were in use at the point, and whose files the source no longer has. */
   readonly missingImages: number;
@@ -134,6 +134,7 @@ async function fill(
   );
   return {
     ...found,
+    original: source.original,
     hasTables: snapshot !== undefined,
     missingImages: Math.ceil((faults.find(({ kind }) => kind === 'mediaMissing')?.count ?? 0) / variants.length),
     logFaults: faults.filter(({ section, count }) => section === 'log' && count > 0),

@@ -21,17 +21,18 @@ export interface RecoverySource {
   readonly logId: string;
   /** Set if the source is a backup. */
   readonly backupTime: string | undefined;
-  /** Undefined for a backup of a system that is gone. */
+  /** Undefined in a preview, and for a backup whose system was not found. */
   readonly original: FoundOriginal | undefined;
 }
 
 /** Opens a system for reading. A backup is restored below `scratch`. A preview has none: it uses TMPDIR, and reads only the log. */
 export async function openSource(address: SourceAddress, scratch: string | undefined, context: RecoveryContext): Promise<RecoverySource> {
-  const needed = scratch === undefined ? [] : (['database', 'media', 'siteKey'] as const);
+  const isPreview = scratch === undefined;
+  const needed = isPreview ? [] : (['database', 'media', 'siteKey'] as const);
   const isFile = address.engine === 'lmdb' && (await stat(address.directory).catch(() => undefined))?.isFile();
   const source: SourceAddress = isFile ? { engine: 'backup', backup: address.directory } : address;
   // This comes first, because the recovery itself locks a stopped cluster.
-  const running = source.engine === 'backup' ? [] : await findRunning(source, context);
+  const running = isPreview || source.engine === 'backup' ? [] : await findRunning(source, context);
   const { location, manifest } =
     source.engine === 'backup'
       ? await openBackup(source.backup, scratch, context)
@@ -43,11 +44,13 @@ export async function openSource(address: SourceAddress, scratch: string | undef
       ? await recallForReading(context.config, { log, address: source }, needed)
       : {};
   const logId = manifest?.logId ?? log.id;
+  const opened = { location: { ...location, ...recalled }, log, damage, logId, backupTime: manifest?.createdAt };
+  if (isPreview) return { ...opened, original: undefined };
   const original =
     source.engine === 'backup'
       ? await findOriginalOfBackup(log, logId, context)
       : { location: nameOfSystem(source), wasRunning: running.length > 0 };
-  return { location: { ...location, ...recalled }, log, damage, logId, backupTime: manifest?.createdAt, original };
+  return { ...opened, original };
 }
 
 async function openBackup(backup: Backup, scratch: string | undefined, { config, ports, operation, stack, onUnpacked }: RecoveryContext) {

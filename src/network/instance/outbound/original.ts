@@ -6,6 +6,7 @@ const fields = {
   logId: field.nonEmptyText,
   /** The last of its commits that the recovery read. */
   lastCommit: field.integer,
+  /** Also true if the recovery could not tell. */
   wasRunning: field.boolean,
 };
 

@@ -102,7 +102,7 @@ test('a recovery keeps later restrictions, lists them, and asks managers to chec
   const noticeOf = async (user: Member) => (await there(user).ask('{ restoredChannels { channels { id } } }')).restoredChannels;
   await there(ada).ask('mutation { createChannel(input: { name: "New", access: APPROVAL }) { position } }');
   expect(await Promise.all([ada, dan, takenOver.manager].map(noticeOf))).toEqual([{ channels: [{ id: club.id }] }, null, null]);
-  await system.runOperation({ job: 'allow-outbound', arguments: {} }, quietOperation);
+  await system.runOperation({ job: 'allow-outbound', arguments: { force: true } }, quietOperation);
   const resumedAt = await eventually(() => system.services.settings.current(rewinds).at(-1)?.resumedAt, 'the site has resumed');
   const { id: viewerId } = (await there(ada).ask('{ viewer { id } }')).viewer;
   const noticeAfter = (ms: number) =>

@@ -106,7 +106,7 @@ async function expectSafeRewind(way: string): Promise<void> {
   await ways[way]!(way.replaceAll(' ', '-'));
   const system = await start(way.replaceAll(' ', '-'));
   const [url] = system.urls;
-  await system.runOperation({ job: 'allow-outbound', arguments: {} }, quietOperation);
+  await system.runOperation({ job: 'allow-outbound', arguments: { force: true } }, quietOperation);
   const ada = await logIn(system);
   const scheduled = async () => (await ada.ask('{ scheduledPosts { text failure { code } } }')).scheduledPosts;
   await eventually(async () => (await scheduled()).length < 2 || (await scheduled())[0].failure, 'the overdue post is dealt with');
