@@ -3,9 +3,7 @@ import type { EventLog } from '../../events/event-log.ts';
 import { serverIdentityStream } from '../../network/instance/members-only/federating.ts';
 import { registrationStream } from '../../network/identity/registration/events.ts';
 import { unlessDamaged } from '../../network/instance/damage/damage.ts';
-import { membersOnlyStream } from '../../network/instance/members-only/events.ts';
 import { creationStream } from '../../network/instance/new-site/events.ts';
-import { hasContent } from '../../network/state-loss.ts';
 import { beginsWithAny } from './log-beginning.ts';
 import type { Start } from './plan.ts';
 
@@ -17,7 +15,7 @@ import type { Start } from './plan.ts';
 export async function refuseUnmarkedBackend({ config, recorded }: Start, log: EventLog): Promise<void> {
   if (config.stated.includes('backendOnly') || recorded.has('backendOnly') || config.federation) return;
   if (await unlessDamaged(hasChosenAudience(log), false)) return;
-  const hasKeys = config.serverKeys.length > 0 && (await hasContent(log));
+  const hasKeys = config.serverKeys.length > 0 && (await log.tail()) !== undefined;
   if (hasKeys || (await beginsWithAny(log, ({ type }) => type === 'ExternalIdLinked')))
     throw new ConfigError(
       `STARLING_BACKEND_ONLY is not set, but this site has ${hasKeys ? 'a server key' : "a product's users"}, and its earlier release did not ` +
@@ -26,8 +24,8 @@ export async function refuseUnmarkedBackend({ config, recorded }: Start, log: Ev
 }
 
 async function hasChosenAudience(log: EventLog): Promise<boolean> {
-  for (const stream of [creationStream, membersOnlyStream, serverIdentityStream]) if ((await log.head(stream)) !== 'no-stream') return true;
-  // The operator of a backend may have closed the registration as a precaution.
+  for (const stream of [creationStream, serverIdentityStream]) if ((await log.head(stream)) !== 'no-stream') return true;
+  // The operator of a backend may have closed the registration, or made the site members-only, as a precaution.
   for await (const commits of log.read(registrationStream))
     if (commits.flatMap(({ events }) => events).some((event) => event.type === 'RegistrationModeChanged' && event.mode !== 'CLOSED'))
       return true;

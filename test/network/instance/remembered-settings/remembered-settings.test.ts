@@ -6,9 +6,10 @@ import { parseAccountKey, userIdOf, userStreamOf } from '../../../../src/events/
 import { openLmdbLog } from '../../../../src/events/lmdb/log.ts';
 import { eventTypes } from '../../../../src/network/events.ts';
 import { systemRandom } from '../../../../src/platform/random.ts';
+import { scheduleNewLog } from '../../../../src/network/instance/erasure/schedule.ts';
 import { readContinuousBackup } from '../../../../src/network/instance/continuous-backup/status.ts';
 import { saveProgress } from '../../../../src/network/instance/continuous-backup/table.ts';
-import { readIsClosedSite } from '../../../../src/network/instance/members-only/setting.ts';
+import { membersOnlySetting, readIsClosedSite } from '../../../../src/network/instance/members-only/setting.ts';
 import { chooseBackup } from '../../../../src/operations/backup/find-backups.ts';
 import { restoreBackup } from '../../../../src/operations/backup/restore.ts';
 import { runNode, type LocalNode } from '../../../../src/operations/run-node.ts';
@@ -60,6 +61,7 @@ async function postImage({ node }: LocalNode): Promise<void> {
 async function dataOfEarlierRelease(users: Record<string, readonly DomainEvent[]>): Promise<string> {
   const data = await freshData('earlier');
   const log = await openLmdbLog({ eventTypes, directory: join(data, 'log'), random: systemRandom, logger: silentLogger });
+  await scheduleNewLog(log, systemClock);
   for (const [name, later] of Object.entries(users)) {
     const handle = parseAccountKey(name)!;
     const events = [{ type: 'UserRegistered', handle, name, passwordHash: '' }, ...later] as const;
@@ -155,10 +157,18 @@ test('after an upgrade, a site with a server key is asked whether it is public, 
   const setMode = (mode: 'OPEN' | 'CLOSED') =>
     run({ data }, ({ node }) => recordedMode.change(systemStreamsOf(node), () => [{ type: 'RegistrationModeChanged', mode }]));
   await expect(settingsOf({ data, serverKeys })).rejects.toThrow(/^STARLING_BACKEND_ONLY is not set/);
+  await run({ data }, ({ node }) => membersOnlySetting.change(systemStreamsOf(node), () => [{ type: 'MembersOnlyEnabled' }]));
   await setMode('CLOSED');
   await expect(settingsOf({ data, serverKeys })).rejects.toThrow(/^STARLING_BACKEND_ONLY is not set/);
   await setMode('OPEN');
   expect((await settingsOf({ data, serverKeys })).backendOnly).toBe(false);
+});
+
+test('after an upgrade, a site with a server key and no user yet is asked too, but a new site is not', async () => {
+  const [data, serverKeys] = [await dataOfEarlierRelease({}), 'k'.repeat(40)];
+  await expect(settingsOf({ data, serverKeys })).rejects.toThrow(/^STARLING_BACKEND_ONLY is not set/);
+  const fresh = { data: await freshData('new'), serverKeys };
+  for (const _start of [1, 2]) expect((await settingsOf(fresh)).backendOnly).toBe(false);
 });
 
 test('a site changes its media store only to one with its uploads, unless they are given up', async () => {
