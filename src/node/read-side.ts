@@ -6,7 +6,6 @@ import type { Metrics } from '../platform/metrics.ts';
 import type { Throttle } from '../platform/throttle.ts';
 import { createCaughtUp, type CaughtUp } from '../projections/runner/caught-up.ts';
 import {
-  dropOutdated,
   ensureLive,
   createPositions,
   assertDatabaseMatchesLog,
@@ -22,6 +21,7 @@ import { startBalancer } from '../projections/balancing/balancer.ts';
 import { migrateSchema, type StateTableSql } from '../projections/migrate-schema.ts';
 import { openDatabase } from '../projections/postgres/pg-database.ts';
 import type { DatabaseTarget } from '../config/addresses/database.ts';
+import { assertVersionAllowed } from '../projections/oldest-version.ts';
 import { isRequired, type Projection } from '../projections/projection.ts';
 import { startProjection, type RunningProjection } from '../projections/runner/runner.ts';
 import { readProjectionStatuses, type ProjectionStatus } from '../projections/runner/statuses.ts';
@@ -33,6 +33,7 @@ import { traceCaughtUp } from '../projections/runner/traced-caught-up.ts';
 import { subscribeTracedCommits } from '../transport/traced-commits.ts';
 import type { Transport } from '../transport/transport.ts';
 import { announceWaiters, watchWaiters } from './projection-waiters.ts';
+import { retireOlderVersions } from './retire-older-versions.ts';
 
 /** The response timeout for a projection batch. It is long because a batch has thousands of rows and the server may be busy. */
 const batchTimeoutMs = 30_000;
@@ -116,6 +117,7 @@ export async function openReadSide(target: DatabaseTarget, ports: ReadSidePorts,
   await migrateSchema(database, stateTableSql).catch((cause: unknown) => {
     throw 'url' in target ? explainDatabaseUrlError(cause) : cause;
   });
+  await assertVersionAllowed(database, projections[0]!.version);
   damageWatch?.recordIn(database, stack);
   // A node that only runs a job accepts read models that are ahead of the log, because a replay is how they are repaired.
   if (roles.includes('actors') || roles.includes('projections')) await assertSameHistory(database, log, projections);
@@ -125,7 +127,7 @@ export async function openReadSide(target: DatabaseTarget, ports: ReadSidePorts,
   // tables.
   const created = roles.includes('projections') ? projections : projections.filter(isRequired);
   if (roles.length > 0) for (const projection of created) await ensureLive(database, projection, log.id);
-  if (roles.includes('projections') && ports.isClusterUpToDate()) await dropOutdated(database, projections);
+  if (roles.includes('projections')) await retireOlderVersions(database, ports, stack);
   await ports.beforeServing?.(database, log);
   const positions = createPositions(database, log.id, projections);
   const caughtUp = announceWaiters(createCaughtUp({ readModel: positions, clock }), ports);

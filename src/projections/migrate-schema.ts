@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import { readFile, readdir } from 'node:fs/promises';
+import { versionRowsStart } from './oldest-version.ts';
 import { transferOwnership } from './owner.ts';
 import type { Database, Queryable } from './postgres/database.ts';
 
@@ -76,7 +77,8 @@ export async function migrateSchema(database: Database, stateTableSql: readonly 
       text: 'create table if not exists starling.migrations (number integer primary key, name text not null, checksum text not null)',
     });
     const applied = await db.query<{ number: number; name: string; checksum: string }>({
-      text: 'select * from starling.migrations order by number',
+      text: 'select * from starling.migrations where number < $1 order by number',
+      values: [versionRowsStart],
     });
     const newest = applied.at(-1)?.number ?? 0;
     const known = migrations.at(-1)?.number ?? 0;

@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { oldestSupported } from '../../src/actors/cluster/oldest-supported.ts';
+import { projections } from '../../src/network/tables.ts';
 import { startBalancer } from '../../src/operations/cluster/balancer.ts';
 import { writeClientRecords } from '../support/client-records.ts';
 import { gql, gqlResponse, register } from '../support/graphql-client.ts';
@@ -10,8 +11,7 @@ import { startNatsCluster } from '../support/nats-cluster.ts';
 import { startTestPostgres } from '../support/postgres.ts';
 import { releasedProgram } from '../support/released-version.ts';
 import { ensureUser, gqlAs, serverKey } from '../support/server-api.ts';
-import { newDatabaseUrl } from '../support/small-site.ts';
-import { runStarling, startStarling, type StarlingProcess } from '../support/starling-process.ts';
+import { launchStarling, runStarling, startStarling, type StarlingProcess } from '../support/starling-process.ts';
 import { tempDir } from '../support/temp-dir.ts';
 import { expectTiming } from '../support/timing.ts';
 import { chooseSettings, readSettings } from '../support/user-settings.ts';
@@ -38,9 +38,10 @@ test(
     const programs = { released: released.program, current: undefined };
     const [nats, postgres] = await Promise.all([startNatsCluster(), startTestPostgres()]);
     onTestFinished(async () => void (await Promise.all([nats.remove(), postgres.stop()])));
+    const { target, database } = await postgres.createDatabase();
     const env = {
       NATS_URL: nats.urls.join(','),
-      DATABASE_URL: await newDatabaseUrl(postgres),
+      DATABASE_URL: `postgresql:///${target.database}?user=${target.user}&host=${encodeURIComponent(target.host)}`,
       STARLING_LOG: 'jetstream',
       STARLING_LOG_REPLICAS: '3',
       STARLING_MEDIA: await tempDir('media'),
@@ -58,6 +59,9 @@ test(
       const verified = await runStarling(['verify', ...args], { env, program: programs[version] });
       expect(verified, verified.output).toMatchObject({ exitCode: 0 });
     }
+
+    const formerSchemas = projections.flatMap((projection) => projection.formerSchemas ?? []);
+    const oldSchemas = () => database.query({ text: 'select nspname from pg_namespace where nspname = any($1)', values: [formerSchemas] });
 
     const nodes = await Promise.all([start('released'), start('released'), start('released')]);
     const ports = nodes.map(({ url }) => Number(new URL(url).port));
@@ -82,6 +86,8 @@ test(
     }
 
     await replace(0, 'current');
+    const status = () => runStarling(['status'], { env });
+    expect((await status()).output.match(/older version/g)).toHaveLength(2);
     const [current, old] = [nodes[0].url, nodes[2].url];
     await expectSharedFeatures('new', current, old);
     await expectSharedFeatures('old', old, current);
@@ -96,6 +102,7 @@ test(
     await replace(1, 'current');
     // Once the last old node has left, the others may write events that it cannot read.
     await verify('released');
+    expect(await oldSchemas()).not.toEqual([]);
     await replace(2, 'current');
     for (const channel of channels) await expectUpgradedChannel(nodes[2].url, channel);
     await expectUpgradedConversation(nodes[2].url, conversation);
@@ -103,6 +110,17 @@ test(
     await load.finish();
     const { acknowledged, pushes } = await writeClientRecords([load], await tempDir('records'));
     await verify('current', '--acknowledged', acknowledged, '--pushes', pushes);
+
+    await expect.poll(oldSchemas, patient).toEqual([]);
+
+    // After a full stop, no newer node is there to turn an old one away.
+    await Promise.all(nodes.map((node) => node.stop()));
+    const program = released.program;
+    const refused = await runStarling(['start', '--roles', 'gateway', '--port', '0', '--data', await tempDir('node')], { env, program });
+    expect(refused).toMatchObject({ exitCode: 1, output: expect.stringContaining('this database was written by a newer Starling') });
+    const forgotten = launchStarling(['actors', '--name', 'forgotten'], env, program);
+    onTestFinished(() => void forgotten.child.kill('SIGKILL'));
+    await expect.poll(async () => (await status()).output, patient).toMatch(/NOT WELL[^]*upgraded, but forgotten runs an older version/);
   },
 );
 

@@ -191,7 +191,7 @@ function table(rows: readonly (readonly [string, string])[], report: Omit<Cluste
       : '';
     return [
       nameOf(node),
-      `${node.pid === undefined ? '' : `pid ${node.pid}, `}${node.roles.join(' + ') || 'no role'}${node.phase === 'serving' ? '' : `, ${node.phase}`}${actors}`,
+      `${node.pid === undefined ? '' : `pid ${node.pid}, `}${node.roles.join(' + ') || 'no role'}${node.phase === 'serving' ? '' : `, ${node.phase}`}${node.isOutdated ? ', older version' : ''}${actors}`,
     ] as const;
   });
   return [

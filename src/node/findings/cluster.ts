@@ -24,6 +24,8 @@ export interface NodeStatus {
   readonly pid?: number;
   readonly roles: readonly string[];
   readonly phase: string;
+  /** Present if another node runs a newer release. */
+  readonly isOutdated?: true;
   readonly startedAt: string;
   readonly lastSeenAt: string;
   readonly shards: number;
@@ -74,7 +76,18 @@ function findReadModelProblem({ name, stoppedBy, waitsFor, heldBy, lagEvents }: 
   return lagEvents > limits.readyLagCommitsMax ? `the read model "${name}" is far behind` : undefined;
 }
 
-export function toNodeStatus(member: Member): NodeStatus {
+const versionOf = ({ understands }: Member): number => understands.tables ?? 0;
+
+/** An actor node has no database that could refuse it, so it can start again after the upgrade if it finds no other node. */
+export function findExcludedNodeProblems(members: readonly Member[], oldestVersion: number): string[] {
+  return members
+    .filter((member) => member.roles.length > 0 && member.phase === 'serving' && versionOf(member) < oldestVersion)
+    .map(
+      ({ id, name = id }) => `the cluster has been upgraded, but ${name} runs an older version, so writes fail: stop it, and upgrade it`,
+    );
+}
+
+export function toNodeStatus(member: Member, all: readonly Member[]): NodeStatus {
   const { id, name, pid, roles, phase, startedAt, lastSeenAt, shards, activeActors, commandsPerSecond } = member;
   return {
     id,
@@ -82,6 +95,7 @@ export function toNodeStatus(member: Member): NodeStatus {
     ...(pid !== undefined && { pid }),
     roles,
     phase,
+    ...(all.some((other) => versionOf(other) > versionOf(member)) && { isOutdated: true }),
     startedAt: new Date(startedAt).toISOString(),
     lastSeenAt: new Date(lastSeenAt).toISOString(),
     shards: shards.length,

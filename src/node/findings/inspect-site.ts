@@ -16,11 +16,13 @@ import { unrecordedRowWarnings } from '../../network/unrecorded-rows.ts';
 import type { Clock } from '../../platform/clock.ts';
 import type { KnownDamage } from '../../platform/damage.ts';
 import type { Finding, FindingLevel } from '../../platform/findings.ts';
+import { readOldestVersion } from '../../projections/oldest-version.ts';
 import type { Database } from '../../projections/postgres/database.ts';
 import type { ProjectionStatus } from '../../projections/runner/statuses.ts';
 import { measureStorage, type Storage, type StoreFolders } from '../storage.ts';
 import {
   findClusterProblems,
+  findExcludedNodeProblems,
   findReplicaWarnings,
   readLogStatus,
   toNodeStatus,
@@ -107,16 +109,18 @@ export async function inspectSite(site: InspectedSite): Promise<Inspection> {
       warnings('state-tables', database && unrecordedRowWarnings(database)),
     ],
   );
+  // An empty database lacks the table.
+  const oldestVersion = database ? await readOldestVersion(database).catch(() => 0) : 0;
   // This comes last, because the other checks may meet damage.
   const damage = await attempt(site.readDamage(), []);
-  const [nodes, projections] = [members.map(toNodeStatus), statuses.map(toReadModelStatus)];
+  const [nodes, projections] = [members.map((member) => toNodeStatus(member, members)), statuses.map(toReadModelStatus)];
   const dependencyFailures = recordedFailures.filter((failure) => !isSuperseded(failure, mediaStore));
   const { continuous } = backups ?? {};
   const unmentioned = projections.filter(({ name }) => !own.some((problem) => problem.includes(`"${name}"`)));
   const findings = [
     ...toFindings('PROBLEM', 'damage', describeDamage(damage)),
     ...toFindings('PROBLEM', 'node', [...own, ...failures]),
-    ...toFindings('PROBLEM', 'cluster', findClusterProblems(nodes, unmentioned)),
+    ...toFindings('PROBLEM', 'cluster', [...findClusterProblems(nodes, unmentioned), ...findExcludedNodeProblems(members, oldestVersion)]),
     ...toFindings('PROBLEM', 'media', findMediaProblems(mediaStore)),
     ...toFindings('WARNING', 'cluster', [...unsupportedNodeWarnings(members), ...(logStatus ? findReplicaWarnings(logStatus) : [])]),
     ...others.flat(),

@@ -3,6 +3,7 @@ import { LogCorrupt, type EventLog } from '../../events/event-log.ts';
 import type { LogId } from '../../events/ids.ts';
 import { unpackPosition, positionOrNull, type Position } from '../../events/position.ts';
 import type { Database, Queryable, Write } from '../postgres/database.ts';
+import { excludeOlderVersions } from '../oldest-version.ts';
 import { transferOwnership } from '../owner.ts';
 import { installFunctions } from '../sql-functions.ts';
 import { inSchema } from '../tables/table-sql.ts';
@@ -186,10 +187,11 @@ export async function lockSchemas(db: Queryable): Promise<void> {
   await db.query({ text: `select pg_advisory_xact_lock(7254113002)` });
 }
 
-/** Drops the schemas of older versions. Call this only when no node in the cluster reads them any more. */
+/** Drops the schemas of older versions, whose nodes can then no longer start. Call this only when no node in the cluster reads them any more. */
 export async function dropOutdated(database: Database, projections: readonly Projection[]): Promise<void> {
   await database.transaction({}, async (db) => {
     await lockSchemas(db);
+    await excludeOlderVersions(db, projections[0]!.version);
     const found = await db.query<{ projection: string }>({
       text: 'delete from starling.checkpoints where projection = any($1) returning projection',
       values: [projections.flatMap(({ formerSchemas = [] }) => formerSchemas).flatMap((name) => [name, `${name}_shadow`, `${name}_old`])],

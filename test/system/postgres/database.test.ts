@@ -2,6 +2,7 @@ import pg from 'pg';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { silentLogger } from '../../../src/platform/logger.ts';
 import { migrateSchema } from '../../../src/projections/migrate-schema.ts';
+import { assertVersionAllowed, excludeOlderVersions } from '../../../src/projections/oldest-version.ts';
 import { runAll, type Queryable } from '../../../src/projections/postgres/database.ts';
 import { openDatabase } from '../../../src/projections/postgres/pg-database.ts';
 import { startCuttableProxy } from '../../support/cuttable-proxy.ts';
@@ -228,5 +229,16 @@ describe('the database', () => {
     await expect(migrateSchema(database)).rejects.toThrow('differs from the one that was applied to this database');
     await database.query({ text: `insert into starling.migrations values (999, '999-later.sql', 'x')` });
     await expect(migrateSchema(database)).rejects.toThrow('written by a newer Starling (migration 999, but this version supports up to 2)');
+  });
+
+  it('refuses only the versions that are older than the last finished upgrade', async () => {
+    const database = await postgres.createDatabase();
+    await migrateSchema(database);
+    for (const version of [9, 10, 10]) await excludeOlderVersions(database, version);
+    await migrateSchema(database);
+    await expect(assertVersionAllowed(database, 9)).rejects.toThrow(
+      'upgraded to a newer Starling (read models 10, but this version has 9)',
+    );
+    for (const version of [10, 11]) await assertVersionAllowed(database, version);
   });
 });
