@@ -89,8 +89,8 @@ export async function inspectSite(site: InspectedSite): Promise<Inspection> {
     toFindings('WARNING', topic, await attempt(check, []));
 
   const readingStatuses = attempt(database && site.readStatuses(database), []);
-  const [statuses, own, logStatus, extensionTables, mediaStore, recordedFailures, erasure, storage, backups, ...others] = await Promise.all(
-    [
+  const [statuses, own, logStatus, extensionTables, mediaStore, recordedFailures, erasure, storage, backups, oldestVersion, ...others] =
+    await Promise.all([
       readingStatuses,
       attempt(readingStatuses.then(site.findOwnProblems), []),
       attempt(readLogStatus(log), null),
@@ -101,16 +101,15 @@ export async function inspectSite(site: InspectedSite): Promise<Inspection> {
       loadErasureStatus({ log, database, clock }),
       measureStorage(log, site.folders, clock),
       attempt(database && readBackupStatus(database, log, clock), null),
+      // An empty database lacks the table.
+      database ? readOldestVersion(database).catch(() => 0) : 0,
       warnings('outbound', outboundWarnings(log)),
       warnings('extension', missingExtensionWarnings(log, members)),
       warnings('read-models', database && readingStatuses.then((found) => findLagWarnings(found, { log, database, clock }))),
       warnings('federation', database && federationWarnings(database, log)),
       warnings('state-tables', database && stateLossWarnings(database)),
       warnings('state-tables', database && unrecordedRowWarnings(database)),
-    ],
-  );
-  // An empty database lacks the table.
-  const oldestVersion = database ? await readOldestVersion(database).catch(() => 0) : 0;
+    ]);
   // This comes last, because the other checks may meet damage.
   const damage = await attempt(site.readDamage(), []);
   const [nodes, projections] = [members.map((member) => toNodeStatus(member, members)), statuses.map(toReadModelStatus)];
