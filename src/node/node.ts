@@ -237,7 +237,10 @@ export async function startNode(application: Application, given: Config, options
 
   function readSidePorts() {
     const onApplied = meters.count.bind(meters, 'eventsProjected');
-    const isClusterUpToDate = () => (membership.supportedVersions().tables ?? 0) >= projections[0].version;
+    // Without an actor node, nothing new is written, and the older nodes may merely be restarting.
+    const isClusterUpToDate = () =>
+      (membership.supportedVersions().tables ?? 0) >= projections[0].version &&
+      membership.members().some((member) => member.roles.includes('actors'));
     const { databaseConnections = Math.max(limits.databaseConnectionsMin, scaledToMemory(limits.databaseConnections)) } = config;
     return {
       ...ports,

@@ -99,7 +99,7 @@ export interface ReadSidePorts {
   readonly isStandalone?: boolean;
   /** Returns whether this node is partitioned from the cluster. */
   readonly isPartitioned: () => boolean;
-  /** Returns whether every node uses this read model version or a later one. */
+  /** Returns whether every node uses this read model version or a later one, and an actor node is among them. */
   readonly isClusterUpToDate: () => boolean;
   /** Called after the database has been migrated and before any request is served. */
   readonly beforeServing?: (database: Database, log: EventLog) => Promise<void>;

@@ -36,20 +36,7 @@ test(
     const released = await releasedProgram(oldestSupported.release);
     if ('missing' in released) return skip(released.missing);
     const programs = { released: released.program, current: undefined };
-    const [nats, postgres] = await Promise.all([startNatsCluster(), startTestPostgres()]);
-    onTestFinished(async () => void (await Promise.all([nats.remove(), postgres.stop()])));
-    const { target, database } = await postgres.createDatabase();
-    const env = {
-      NATS_URL: nats.urls.join(','),
-      DATABASE_URL: `postgresql:///${target.database}?user=${target.user}&host=${encodeURIComponent(target.host)}`,
-      STARLING_LOG: 'jetstream',
-      STARLING_LOG_REPLICAS: '3',
-      STARLING_MEDIA: await tempDir('media'),
-      STARLING_INTERNET_ACCESS: 'none',
-      STARLING_SERVER_KEYS: serverKey,
-      STARLING_BACKEND_ONLY: 'false',
-      STARLING_LOG_LEVEL: 'debug',
-    };
+    const { env, database } = await startServers();
     async function start(version: Version) {
       const node = await startStarling({ dataDirectory: await tempDir('node'), env, program: programs[version] });
       onTestFinished(() => node.kill());
@@ -123,6 +110,47 @@ test(
     await expect.poll(async () => (await status()).output, patient).toMatch(/NOT WELL[^]*upgraded, but forgotten runs an older version/);
   },
 );
+
+test('old nodes can return after an outage that only a new projection node outlived', { timeout: 300_000 }, async ({ skip }) => {
+  const released = await releasedProgram(oldestSupported.release);
+  if ('missing' in released) return skip(released.missing);
+  const { env } = await startServers();
+  const startOld = async () => {
+    const node = await startStarling({ dataDirectory: await tempDir('node'), env, program: released.program });
+    onTestFinished(() => node.kill());
+    return node;
+  };
+  const old = await startOld();
+  await register(old.url, 'ann');
+  const temporary = launchStarling(['start', '--roles', 'projections', '--port', '0', '--data', await tempDir('node')], env);
+  onTestFinished(() => void temporary.child.kill('SIGKILL'));
+  await expect.poll(() => temporary.output(), patient).toContain('Starling is ready');
+
+  await old.stop();
+  await expect.poll(async () => (await runStarling(['status'], { env })).output, patient).toMatch(/NOT WELL/);
+  temporary.child.kill('SIGTERM');
+  await temporary.ended;
+
+  expect(await gql((await startOld()).url, '{ user(handle: "ann") { handle } }')).toEqual({ user: { handle: 'ann' } });
+});
+
+async function startServers() {
+  const [nats, postgres] = await Promise.all([startNatsCluster(), startTestPostgres()]);
+  onTestFinished(async () => void (await Promise.all([nats.remove(), postgres.stop()])));
+  const { target, database } = await postgres.createDatabase();
+  const env = {
+    NATS_URL: nats.urls.join(','),
+    DATABASE_URL: `postgresql:///${target.database}?user=${target.user}&host=${encodeURIComponent(target.host)}`,
+    STARLING_LOG: 'jetstream',
+    STARLING_LOG_REPLICAS: '3',
+    STARLING_MEDIA: await tempDir('media'),
+    STARLING_INTERNET_ACCESS: 'none',
+    STARLING_SERVER_KEYS: serverKey,
+    STARLING_BACKEND_ONLY: 'false',
+    STARLING_LOG_LEVEL: 'debug',
+  };
+  return { env, database };
+}
 
 async function waitForProgress(load: Load, after: string): Promise<void> {
   const before = load.answered();

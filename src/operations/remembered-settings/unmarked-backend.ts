@@ -19,7 +19,8 @@ export async function refuseUnmarkedBackend({ config, recorded }: Start, log: Ev
   if (hasKeys || (await beginsWithAny(log, ({ type }) => type === 'ExternalIdLinked')))
     throw new ConfigError(
       `STARLING_BACKEND_ONLY is not set, but this site has ${hasKeys ? 'a server key' : "a product's users"}, and its earlier release did not ` +
-        'record whether it is public. Start it once with --backend-only or, if anyone may read it, with STARLING_BACKEND_ONLY=false',
+        'record that setting. If you ran it with --backend-only, pass that again. Otherwise, start it once with ' +
+        'STARLING_BACKEND_ONLY=false. A members-only site stays members-only',
     );
 }
 
