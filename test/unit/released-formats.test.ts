@@ -1,5 +1,4 @@
 import { readFileSync } from 'node:fs';
-import type { PostId } from '../../src/network/model/values/post-id.ts';
 import { describe, expect, test } from 'vitest';
 import type { Command } from '../../src/actors/decider.ts';
 import { requiredFormat } from '../../src/actors/messages.ts';
@@ -7,66 +6,11 @@ import { decider } from '../../src/network/commands.ts';
 import { findReusedNumbers } from '../released/formats/compare.ts';
 import { describeFormats, type Formats } from '../released/formats/describe.ts';
 import { releasedFormats } from '../released/formats/released.ts';
-import { ann } from '../support/given.ts';
 
 // The numbers of a release are closed: see "Stored formats" in docs/contributing/architecture.md.
 
 /** For each field that a released command has gained since the last release, such as `CreatePost.details.color`, a command that uses only it. */
-const withPostDetails = [
-  'CreatePost',
-  'ImportPost',
-  'EditPost',
-  'SchedulePost',
-  'UpdateScheduledPost',
-  'PublishScheduledPost',
-  'MigratePost',
-  'CorrectPost',
-];
-const newFields: Readonly<Record<string, Command>> = {
-  'MigrateLike.emoji': { type: 'MigrateLike', emoji: '👍' } as Command,
-  'MigrateLike.changes': { type: 'MigrateLike', emoji: '👍', changes: true } as Command,
-  'LikePost.emoji': { type: 'LikePost', emoji: '👍' } as Command,
-  ...Object.fromEntries(
-    withPostDetails.flatMap((type) =>
-      [0, 1].map((at) => [
-        `${type}.details.resolvedNames[][${at}]`,
-        { type, details: { resolvedNames: [['anna', 'ann']] } } as unknown as Command,
-      ]),
-    ),
-  ),
-  ...Object.fromEntries(
-    ['handle', 'nameId', 'keepsAddress'].map((name) => [
-      `RegisterUser.firstHandle.${name}`,
-      { type: 'RegisterUser', firstHandle: {} } as Command,
-    ]),
-  ),
-  ...Object.fromEntries(
-    withPostDetails.map((type) => [
-      `${type}.details.poll.changeable`,
-      { type, details: { poll: { changeable: true } } } as unknown as Command,
-    ]),
-  ),
-  'AcceptFollower.notifies': { type: 'AcceptFollower', notifies: true } as Command,
-  'Vote.replaces': { type: 'Vote', replaces: true } as Command,
-  'EndPoll.closedAt': { type: 'EndPoll', closedAt: 9 } as Command,
-  'RevokeChannelLink.isLogged': { type: 'RevokeChannelLink', code: 'c', isLogged: true },
-  'RequestChannelRevert.keepsAdmissions': {
-    type: 'RequestChannelRevert',
-    revertId: 'r',
-    managerId: ann,
-    since: 0,
-    ineligible: [],
-    keepsAdmissions: true,
-  },
-  'RemovePost.notifies': { type: 'RemovePost', postId: 'p' as PostId, authority: 'SERVER', byOperator: true, notifies: true },
-  'SetChannelRole.notifiesOfPromotion': {
-    type: 'SetChannelRole',
-    userId: ann,
-    role: 'MANAGER',
-    absent: [],
-    notifiesOfPromotion: true,
-  },
-};
+const newFields: Readonly<Record<string, Command>> = {};
 
 test('no event, command or table was added or changed under a released number', { timeout: 120_000 }, async () => {
   const fieldFormats = Object.entries(newFields).map(([field, command]) => [field, requiredFormat([{ command }], decider)]);
