@@ -7,11 +7,14 @@ import { tempDir } from '../support/temp-dir.ts';
 import { readWholeLog } from '../support/whole-log.ts';
 
 const userCount = 30;
+const laneCount = 10;
+/** By then, some renames have been acknowledged, and others have not begun. */
+const killer = new URL(`../support/kill-at-command.js?type=ChangeHandle&count=${laneCount + 5}`, import.meta.url);
 
 test('a rename that kill -9 interrupts between its two steps is completed by the same command', async ({ onTestFinished }) => {
   const dataDirectory = join(await tempDir('renames'), 'data');
-  const start = () => startStarling({ dataDirectory, env: { STARLING_SERVER_KEYS: serverKey } });
-  let starling = await start();
+  const start = (env = {}) => startStarling({ dataDirectory, env: { STARLING_SERVER_KEYS: serverKey, ...env } });
+  let starling = await start({ NODE_OPTIONS: `--import ${killer.href}`, STARLING_CORES: '2' });
   onTestFinished(async () => {
     await starling.kill();
     await endOrphans(dataDirectory);
@@ -19,34 +22,24 @@ test('a rename that kill -9 interrupts between its two steps is completed by the
   const ids: string[] = [];
   while (ids.length < userCount) ids.push(await createCustomer(starling.url, `user${ids.length}`));
 
-  // Whether a kill falls between the two steps depends on timing, so this repeats until one has.
-  for (let round = 0, halfDone = 0; halfDone === 0; round += 1) {
-    expect(round, 'rounds without a half-done rename').toBeLessThan(12);
-    const nameOf = (at: number) => `name${round}.${at}`;
-    const send = (at: number) => renameAsProduct(starling.url, `user${at}`, nameOf(at), { commandId: nameOf(at) });
-    let answered = 0;
-    const enough = Promise.withResolvers<void>();
-    // Each user starts when another has been answered, so that some are at each step.
-    const lanes = Array.from({ length: 10 }, async (_, lane) => {
-      const acknowledged: number[] = [];
-      for (let at = lane; at < userCount; at += 10) {
-        if ((await send(at).catch(() => undefined)) !== `@${nameOf(at)}`) break;
-        acknowledged.push(at);
-        if (++answered === 6 + round) enough.resolve();
-      }
-      return acknowledged;
-    });
-    await enough.promise;
-    await starling.kill();
-    const acknowledged = (await Promise.all(lanes)).flat();
-    await endOrphans(dataDirectory);
-    const events = (await readWholeLog(dataDirectory)).commits.flatMap((commit) => commit.events);
-    const count = (type: string) => events.filter((event) => event.type === type).length;
-    halfDone = count('HandleClaimed') - count('HandleChanged');
+  const send = (at: number) => renameAsProduct(starling.url, `user${at}`, `name${at}`, { commandId: `name${at}` });
+  const lanes = Array.from({ length: laneCount }, async (_, lane) => {
+    const acknowledged: number[] = [];
+    for (let at = lane; at < userCount; at += laneCount) {
+      if ((await send(at).catch(() => undefined)) !== `@name${at}`) break;
+      acknowledged.push(at);
+    }
+    return acknowledged;
+  });
+  const acknowledged = (await Promise.all(lanes)).flat();
+  expect(acknowledged).not.toEqual([]);
+  expect(await starling.ended).toBe('SIGKILL');
+  await endOrphans(dataDirectory);
+  const log = await readWholeLog(dataDirectory);
+  expect(log.events('HandleClaimed').length).toBeGreaterThan(log.events('HandleChanged').length);
 
-    starling = await start();
-    for (const at of acknowledged) expect(await lookUp(starling.url, nameOf(at))).toBe(ids[at]);
-    expect(await Promise.all(ids.map((_, at) => send(at)))).toEqual(ids.map((_, at) => `@${nameOf(at)}`));
-  }
+  starling = await start();
+  for (const at of acknowledged) expect(await lookUp(starling.url, `name${at}`)).toBe(ids[at]);
+  expect(await Promise.all(ids.map((_, at) => send(at)))).toEqual(ids.map((_, at) => `@name${at}`));
   expect(await runStarling(['verify', '--data', dataDirectory])).toMatchObject({ exitCode: 0 });
 });
