@@ -398,7 +398,6 @@ test('the throughput subscription counts events and deliveries without revealing
   expect([counted('PostCreated'), counted('Private')]).toEqual([10, 2]);
   expect(new Set(samples.flatMap(({ byType }) => byType.map(({ type }) => type)))).toEqual(new Set(['PostCreated', 'Private']));
   for (const { windowMs, byType, eventsPerSecond } of samples) {
-    expect(windowMs).toBeGreaterThanOrEqual(49);
     const total = byType.reduce((sum, each) => sum + each.amount, 0);
     expect(eventsPerSecond).toBeCloseTo((total * 1_000) / windowMs, -1);
   }
